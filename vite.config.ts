@@ -6,7 +6,7 @@ import { untaggedTestFiles } from './src/scripts/ci-tag.mjs';
 import { ownFilesOnly } from './src/scripts/content-policy.mjs';
 import { embedFiles } from './src/scripts/embed-files.mjs';
 import { firstScreen } from './src/scripts/first-screen.mjs';
-import { OPTIMIZE_LATE, root } from './src/scripts/house.mjs';
+import { OPTIMIZE_LATE, root } from './src/scripts/project.mjs';
 import { buildConstants, contentPlugins } from './src/scripts/page-content.mjs';
 import { pageFiles } from './src/scripts/page-files.mjs';
 import { pageParts } from './src/scripts/page-parts.mjs';

@@ -2,8 +2,8 @@
 
 import { expect, test, type Page } from './support/test.ts';
 import { ringFixture } from '../src/testing/fixtures/ring-fixture.ts';
-import { openStand } from './support/action-table.ts';
-import { fromClusterMenu, fromPanels, nodeOf, sidePanel, thingBar } from './support/bench.ts';
+import { openTableCluster } from './support/action-table.ts';
+import { fromClusterMenu, fromPanels, nodeOf, sidePanel, entityToolbar } from './support/bench.ts';
 import { press, promptOf } from './support/gestures.ts';
 import { run } from './support/live-page.ts';
 import { axeFindings, showStaticPage } from './support/screen-page.ts';
@@ -24,7 +24,7 @@ const STATES: readonly State[] = [
     part: 'aside, main',
     open: async (page) => {
       await nodeOf(page, 's3').click();
-      await thingBar(page).getByRole('button', { name: 'Kill' }).hover();
+      await entityToolbar(page).getByRole('button', { name: 'Kill' }).hover();
     },
   },
   {
@@ -109,7 +109,7 @@ test('axe: the phone, with a sheet', async ({ page }) => {
 });
 
 test('axe: menu, settings of a link, messages, notices', async ({ page }) => {
-  await openStand(page);
+  await openTableCluster(page);
   for (const line of ['kill s2', 'cut s1 s3', 'hold MsgAppend', 'put a 1', 'wait 100ms'])
     await run(page, line);
   await press(page, 'v');

@@ -1,7 +1,14 @@
 // The layout sweep of the workbench: small and large clusters, with their panels and views, at every size.
 
 import { sampled } from '../src/testing/harness/whole-matrix.ts';
-import { fromPanels, nodeOf, noticeBar, showView, sidePanel, thingBar } from './support/bench.ts';
+import {
+  fromPanels,
+  nodeOf,
+  noticeBar,
+  showView,
+  sidePanel,
+  entityToolbar,
+} from './support/bench.ts';
 import { openBench, SLOW_WRITE, splits } from './support/bench-runs.ts';
 import { faultsAtEverySize, SIZES } from './support/sweep.ts';
 import { expect, test, type Page } from './support/test.ts';
@@ -111,7 +118,7 @@ test('the calm workbench has its seven actions and at most 36 other controls, an
   const { width, height } = (await page.getByRole('main').boundingBox())!;
   expect((width * height) / (1440 * 900)).toBeGreaterThanOrEqual(0.5);
   await nodeOf(page, 's3').click();
-  await expect(thingBar(page).getByRole('button')).toHaveCount(6);
+  await expect(entityToolbar(page).getByRole('button')).toHaveCount(6);
   await page.keyboard.press('Escape');
   await page.setViewportSize(SIZES[5]);
   await settled(page);

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test as base } from 'playwright/test';
 import { firefox, webkit, type Driver, type Launch } from './support/drivers.ts';
-import { complete, leaveBy, running, tourOf } from './support/tour.ts';
+import { runOperation, leaveBy, running, tourOf } from './support/tour.ts';
 import { tourOfSingleFile } from './support/single-file.ts';
 
 const test = base.extend<{ launch: (browser: Launch) => Promise<Driver> }>({
@@ -72,7 +72,7 @@ test('in WebKit, a page in the back/forward cache frees its cluster, and works w
   );
   await leaveBy(page, `location.assign('?a')`);
   expect(await page.evaluate(`sessionStorage.getItem('cached')`)).toBe('true');
-  expect(await complete(page, 'put tour 2')).toMatchObject({ status: 'ok' });
+  expect(await runOperation(page, 'put tour 2')).toMatchObject({ status: 'ok' });
   await leaveBy(page, 'history.back()');
-  expect(await complete(page, 'get tour')).toMatchObject({ result: { value: '2' } });
+  expect(await runOperation(page, 'get tour')).toMatchObject({ result: { value: '2' } });
 });

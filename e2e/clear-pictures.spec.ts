@@ -1,6 +1,6 @@
 // At the most crowded moments of the course, nothing in the picture is covered or cut off.
 
-import { grown, overlaps, within, type Box } from '../src/ui/drawing/geometry.ts';
+import { grown, overlaps, isWithin, type Box } from '../src/ui/drawing/geometry.ts';
 import { stepEnded } from './support/lesson.ts';
 import { openStopped, run } from './support/live-page.ts';
 import { settled } from './support/settled.ts';
@@ -28,7 +28,7 @@ async function expectApart(page: Page, one: string, other: string): Promise<void
 
 async function expectInside(page: Page, inner: string, outer: string): Promise<void> {
   const frames = (await boxesOf(page, outer)).map((box) => grown(box, 1));
-  const outside = (await boxesOf(page, inner)).filter((a) => !frames.some((b) => within(a, b)));
+  const outside = (await boxesOf(page, inner)).filter((a) => !frames.some((b) => isWithin(a, b)));
   expect.soft(outside, `${inner} is inside ${outer}`).toEqual([]);
 }
 

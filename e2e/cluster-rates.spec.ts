@@ -2,7 +2,7 @@
 
 import { must } from '../src/base/assert.ts';
 import { selection } from './support/bench.ts';
-import { card, choose, commands, linesSince } from './support/gestures.ts';
+import { card, fromContextMenu, commands, linesSince } from './support/gestures.ts';
 import { layoutFaults } from './support/layout-faults.ts';
 import { openStopped } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
@@ -82,7 +82,9 @@ test('rows keep their places when messages come back, and take the usual gesture
 
   const byDrag = () => cell('s3').dragTo(cell('s1'), { steps: 4 });
   expect(await linesOf(page, byDrag)).toEqual([expect.stringContaining('transfer-leader r1 s1')]);
-  expect(await linesOf(page, () => choose(page, card(page, 's2'), /^Kill/))).toEqual(['kill s2']);
+  expect(await linesOf(page, () => fromContextMenu(page, card(page, 's2'), /^Kill/))).toEqual([
+    'kill s2',
+  ]);
   await expect(page.locator('.store-bar')).toHaveCount(2);
   await card(page, 's1').focus();
   for (const key of ['PageDown', 'Home', 'Enter']) await page.keyboard.press(key);

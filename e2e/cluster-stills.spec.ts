@@ -12,7 +12,7 @@ import {
 } from '../src/testing/fixtures/cluster-fixtures.ts';
 import type { HandJournal } from '../src/testing/fixtures/hand-journal.ts';
 import { axeFindings, fitsEverySize, showStaticPage } from './support/screen-page.ts';
-import { fromMore, fromPanels, menuEntry, sidePanel, thingBar } from './support/bench.ts';
+import { fromMore, fromPanels, menuEntry, sidePanel, entityToolbar } from './support/bench.ts';
 import { press } from './support/gestures.ts';
 import { settled } from './support/settled.ts';
 
@@ -30,7 +30,7 @@ async function backToDesk(page: Page): Promise<void> {
 async function expectAccessibleWithDetails(page: Page): Promise<void> {
   expect(await axeFindings(page)).toEqual([]);
   await page.locator('[data-cell]').first().dispatchEvent('click');
-  await expect(thingBar(page)).toBeVisible();
+  await expect(entityToolbar(page)).toBeVisible();
   await page.getByRole('region', { name: 'Selection' }).waitFor();
   expect(await axeFindings(page, sidePanel(page))).toEqual([]);
 }
@@ -78,7 +78,7 @@ test('every replica has its name, and the arrows lead from one to the next', asy
   for (let i = 0; i <= keys; i++) await page.keyboard.press('ArrowRight');
   await expect(replica(/^Store 2, Region 1021, follower/)).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(thingBar(page)).toHaveAccessibleName(/S2/);
+  await expect(entityToolbar(page)).toHaveAccessibleName(/S2/);
   const inspector = page.getByRole('region', { name: 'Selection' });
   await expect(inspector.getByRole('heading', { name: 'Its part in Region 1021' })).toBeVisible();
 });
@@ -120,7 +120,7 @@ test('a torn network fits every size, and says which side can write', async ({ p
   ]);
   await fromPanels(page, 'Links');
   await page.getByRole('gridcell', { name: /^S1 to S2.* cut/ }).click();
-  await expect(thingBar(page)).toHaveAccessibleName(/S1.*S2/);
+  await expect(entityToolbar(page)).toHaveAccessibleName(/S1.*S2/);
 });
 
 test('a split says who has applied it, and fits every size', async ({ page }) => {

@@ -1,7 +1,7 @@
 // Tests the live cluster picture: its gestures, its table, its idle cost, and its text in a crowded cluster.
 
 import { expect, test, type Locator, type Page } from './support/test.ts';
-import { nodeOf, noticeBar, story, thingBar } from './support/bench.ts';
+import { nodeOf, noticeBar, story, entityToolbar } from './support/bench.ts';
 import { commands, linesSince } from './support/gestures.ts';
 import { openStopped, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
@@ -40,7 +40,7 @@ test('keys split, pay and lock, and a replica moves, by pointer and by keyboard'
   await page.keyboard.press('Escape');
 
   await tile('zoe').click();
-  const split = thingBar(page).getByRole('button', { name: 'Split here' });
+  const split = entityToolbar(page).getByRole('button', { name: 'Split here' });
   await split.hover();
   await expect(page.locator('.tile-split')).toHaveCount(3);
   let before = (await commands(page)).length;
@@ -77,7 +77,7 @@ test('keys split, pay and lock, and a replica moves, by pointer and by keyboard'
   await nodeOf(page, 's1').focus();
   for (const key of ['ArrowDown', 'ArrowDown', 'ArrowRight', 'Enter'])
     await page.keyboard.press(key);
-  await expect(thingBar(page)).toHaveAccessibleName(/zoe/);
+  await expect(entityToolbar(page)).toHaveAccessibleName(/zoe/);
   expect(await axeFindings(page, picture)).toEqual([]);
 });
 
@@ -118,13 +118,13 @@ test('a click goes to what was pressed, even if the picture moves before the rel
   await settled(page);
   // A split gives the key a new element in another card.
   await pressDuring(tile('zoe'), 'split kim --txn', page.locator('.row-keys').nth(1));
-  await expect(thingBar(page)).toHaveAccessibleName(/zoe/);
+  await expect(entityToolbar(page)).toHaveAccessibleName(/zoe/);
   await page.keyboard.press('Escape');
   await pressDuring(tile('ann'), 'join s4', nodeOf(page, 's4'));
-  await expect(thingBar(page)).toHaveAccessibleName(/ann/);
+  await expect(entityToolbar(page)).toHaveAccessibleName(/ann/);
 
   await nodeOf(page, 's4').click();
-  const kill = thingBar(page).getByRole('button', { name: 'Kill', exact: true });
+  const kill = entityToolbar(page).getByRole('button', { name: 'Kill', exact: true });
   await pressDuring(kill, 'join s5', nodeOf(page, 's5'));
   await expect(story(page)).toContainText('You killed S4');
 });

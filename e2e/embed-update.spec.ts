@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { must } from '../src/base/assert.ts';
 import { serveFolder } from '../src/package/server.ts';
-import { root } from '../src/scripts/house.mjs';
+import { root } from '../src/scripts/project.mjs';
 import { settled } from './support/settled.ts';
 import { expect, freshTest, type Frame, type Page } from './support/test.ts';
 

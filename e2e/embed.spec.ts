@@ -4,7 +4,7 @@ import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { serveFolder } from '../src/package/server.ts';
 import { scheduleFragment } from '../src/schedules/schedule-link.ts';
-import { root } from '../src/scripts/house.mjs';
+import { root } from '../src/scripts/project.mjs';
 import { axeFindings } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
 import { expect, freshTest, type Frame, type Page } from './support/test.ts';

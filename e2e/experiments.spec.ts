@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { must } from '../src/base/assert.ts';
 import { experimentChart } from '../src/experiments/chart/experiment-chart.ts';
-import { plottedOf, WHOLE_VIEW } from '../src/experiments/chart/plotted.ts';
+import { plotDataOf, DEFAULT_CHART_VIEW } from '../src/experiments/chart/plot-data.ts';
 import { experimentCsv } from '../src/experiments/csv.ts';
 import { experimentFragment } from '../src/experiments/experiment-link.ts';
 import { writeExperimentText } from '../src/experiments/experiment-text.ts';
@@ -91,7 +91,7 @@ test('the page has Node’s runs, and a dot opens its run without storing a clus
   expect(await saved(page, 'SVG')).toContain('<title>Time for one write</title>');
   const stored = await databases();
 
-  const plotted = plottedOf(experiment, runs, WHOLE_VIEW);
+  const plotted = plotDataOf(experiment, runs, DEFAULT_CHART_VIEW);
   const { dots } = experimentChart(plotted, must(await chartOn(page).boundingBox(), 'the chart'));
   for (const { x, y, run } of dots.filter((_, i) => i % 37 === 25)) {
     await chartOn(page).click({ position: { x, y } });

@@ -4,7 +4,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { importPart } from '../src/browser/protocol/downloads.ts';
-import { root } from '../src/scripts/house.mjs';
+import { root } from '../src/scripts/project.mjs';
 import { fromShareMenu, showView, sidePanel, noticeBar } from './support/bench.ts';
 import { complete, openStopped } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';

@@ -6,7 +6,7 @@ import { strToU8, zipSync } from 'fflate';
 import { chooseWith, dropOn, openRecordingFile, savedTable } from './support/files.ts';
 import { openStopped } from './support/live-page.ts';
 import { expect, test } from './support/test.ts';
-import { openDoor } from './support/road.ts';
+import { openAudiencePage } from './support/road.ts';
 import { noticeBar } from './support/bench.ts';
 
 test('a dropped file opens on any screen, or the page says why not', async ({ page }, info) => {
@@ -31,7 +31,7 @@ test('a dropped file opens on any screen, or the page says why not', async ({ pa
   await drop('script.loom', 'wait 3s\nput dropped 1');
   await expect(page.locator('.bench')).toBeVisible();
   expect(await page.evaluate(() => window.lab.export())).toContain('dropped');
-  await openDoor(page, 'teachers');
+  await openAudiencePage(page, 'teachers');
   await page.getByRole('button', { name: /^Assignments/ }).click();
   await expect(page.getByRole('button', { name: 'Open a file' })).toBeVisible();
   await drop(
@@ -53,7 +53,7 @@ test('an old script opens, a dropped folder and a zip get their rows, and the ed
   await expect(page.getByText(/read as Windows-1252/)).toBeVisible();
   expect(await page.evaluate(() => window.lab.export())).toContain('"caf\u00C3\u00A9"');
 
-  await openDoor(page, 'teachers');
+  await openAudiencePage(page, 'teachers');
   await page.getByRole('button', { name: /^Gradebook/ }).click();
   const folder = info.outputPath('class');
   mkdirSync(join(folder, 'Mia Park_1_assignsubmission_file'), { recursive: true });

@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { root } from '../src/scripts/house.mjs';
+import { root } from '../src/scripts/project.mjs';
 import { waitForPhase } from './support/live-page.ts';
 import { expect, freshTest as test, type Locator, type Page } from './support/test.ts';
 import { drawFewerFrames } from './support/fewer-frames.ts';

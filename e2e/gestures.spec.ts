@@ -3,7 +3,13 @@
 
 import { expect, test, type Locator, type Page } from './support/test.ts';
 import { SAME_LINES } from '../src/testing/fixtures/same-line.ts';
-import { doEach, openStand, type Act, type Action, type Ways } from './support/action-table.ts';
+import {
+  doEach,
+  openTableCluster,
+  type PerformAction,
+  type TestedAction,
+  type InputMethods,
+} from './support/action-table.ts';
 import {
   byPalette,
   fromBar,
@@ -14,18 +20,18 @@ import {
   sidePanel,
   noticeBar,
   story,
-  thingBar,
+  entityToolbar,
 } from './support/bench.ts';
 import {
   card,
-  choose,
+  fromContextMenu,
   chooseByKey,
   commands,
   lane,
   linesSince,
   messageInList,
   press,
-  rowOf,
+  messageRowOf,
   square,
   type,
 } from './support/gestures.ts';
@@ -38,26 +44,26 @@ test.describe.configure({ timeout: 480_000 });
 const said = (words: RegExp) => (page: Page) => story(page).getByText(words).first();
 
 const onBar = (page: Page, name: string) =>
-  thingBar(page).getByRole('button', { name, exact: true });
+  entityToolbar(page).getByRole('button', { name, exact: true });
 
 /** A button of the node's bar, which is also an entry of its menu. */
-const ofBar = (node: string, label: string): Ways => ({
+const ofBar = (node: string, label: string): InputMethods => ({
   button: (page) => fromBar(card(page, node), label),
-  menu: (page) => choose(page, card(page, node), label),
+  menu: (page) => fromContextMenu(page, card(page, node), label),
 });
 
 /** The same for an entry under More. */
-const ofMore = (node: string, label: string | RegExp): Ways => ({
+const ofMore = (node: string, label: string | RegExp): InputMethods => ({
   button: (page) => fromMore(card(page, node), label),
-  menu: (page) => choose(page, card(page, node), label),
+  menu: (page) => fromContextMenu(page, card(page, node), label),
 });
 
 const keys =
-  (pressed: string): Act =>
+  (pressed: string): PerformAction =>
   (page) =>
     press(page, pressed);
 
-const NODES: readonly Action[] = [
+const NODES: readonly TestedAction[] = [
   {
     name: 'kill a store',
     ...ofBar('s2', 'Kill'),
@@ -100,7 +106,7 @@ const NODES: readonly Action[] = [
     event: { type: 'disk/fault-set', node: 's2' },
     look: said(/disk/),
   },
-  ...(['Full', 'Stuck', 'Lying'] as const).map((label): Action => ({
+  ...(['Full', 'Stuck', 'Lying'] as const).map((label): TestedAction => ({
     name: `${label.toLowerCase()} disk`,
     ...ofMore('s2', label),
     event: { type: 'disk/fault-set', fault: { type: label.toLowerCase() } },
@@ -117,18 +123,18 @@ const NODES: readonly Action[] = [
 ];
 
 /** Selects a square of the table of links, and presses X. */
-const cutSquare: Act = async (page) => {
+const cutSquare: PerformAction = async (page) => {
   await square(page, 's1>s2').press('Enter');
   await page.keyboard.press('x');
 };
 
 /** Reaches an action on the link between two stores through its bar, its menu, and the stores' number keys. */
-const onLink = (label: string, key: string): Ways => ({
+const onLink = (label: string, key: string): InputMethods => ({
   button: async (page) => {
     await lane(page, 's1-s2').dispatchEvent('click');
     await onBar(page, label).click();
   },
-  menu: (page) => choose(page, lane(page, 's1-s2'), label),
+  menu: (page) => fromContextMenu(page, lane(page, 's1-s2'), label),
   key: keys(`${key} 1 2`),
 });
 
@@ -148,7 +154,7 @@ async function setLink(page: Page): Promise<void> {
 
 const isCut = (page: Page) => page.getByRole('gridcell', { name: 'S1 to S2, cut' });
 
-const LINKS: readonly Action[] = [
+const LINKS: readonly TestedAction[] = [
   {
     name: 'cut a link, both ways',
     needsLinks: true,
@@ -164,7 +170,7 @@ const LINKS: readonly Action[] = [
   {
     name: 'cut a link, one way',
     button: (page) => fromBar(square(page, 's1>s2'), 'Cut'),
-    menu: (page) => choose(page, lane(page, 's1-s2'), 'Cut only S1 to S2'),
+    menu: (page) => fromContextMenu(page, lane(page, 's1-s2'), 'Cut only S1 to S2'),
     key: cutSquare,
     event: { type: 'network/cut', from: 's1', to: 's2' },
     look: isCut,
@@ -172,7 +178,7 @@ const LINKS: readonly Action[] = [
   {
     name: 'open a link, one way',
     button: (page) => fromBar(square(page, 's1>s2'), 'Reconnect'),
-    menu: (page) => choose(page, lane(page, 's1-s2'), 'Reconnect S1 to S2'),
+    menu: (page) => fromContextMenu(page, lane(page, 's1-s2'), 'Reconnect S1 to S2'),
     key: cutSquare,
     event: { type: 'network/healed', from: 's1', to: 's2' },
     look: (page) => page.getByRole('gridcell', { name: /^S1 to S2, .*a second/ }),
@@ -218,7 +224,7 @@ const LINKS: readonly Action[] = [
       await setLink(page);
     },
     menu: async (page) => {
-      await choose(page, square(page, 's1>s2'), 'Latency, jitter and loss…');
+      await fromContextMenu(page, square(page, 's1>s2'), 'Latency, jitter and loss…');
       await setLink(page);
     },
     key: async (page) => {
@@ -265,18 +271,18 @@ async function onRow(row: Locator, label: string): Promise<void> {
 }
 
 const beside =
-  (label: string): Act =>
+  (label: string): PerformAction =>
   (page, message) =>
-    onRow(rowOf(page, message), label);
+    onRow(messageRowOf(page, message), label);
 
 /** Does the same through the row's menu. */
 const ofRow =
-  (word: string | RegExp): Act =>
+  (word: string | RegExp): PerformAction =>
   (page, message) =>
-    choose(page, rowOf(page, message), word);
+    fromContextMenu(page, messageRowOf(page, message), word);
 
 /** Holds or releases a kind of message, starting from a heartbeat from the leader to S1. */
-function ofAKind(word: string): Required<Ways> {
+function ofAKind(word: string): Required<InputMethods> {
   const row = async (page: Page) => {
     await messageInList(page, word.startsWith('Release') ? 'held' : 'flying');
     return page
@@ -286,18 +292,18 @@ function ofAKind(word: string): Required<Ways> {
   };
   return {
     button: async (page) => onRow(await row(page), word),
-    menu: async (page) => choose(page, await row(page), word),
+    menu: async (page) => fromContextMenu(page, await row(page), word),
     key: async (page) => chooseByKey(page, await row(page), word),
   };
 }
 
-const MESSAGES: readonly Action[] = [
+const MESSAGES: readonly TestedAction[] = [
   {
     name: 'drop',
     button: beside('Drop'),
     menu: ofRow(/^Drop/),
     key: async (page, message) => {
-      await rowOf(page, message).click();
+      await messageRowOf(page, message).click();
       await press(page, 'd');
     },
     event: { type: 'network/lost', sent: 'MESSAGE', reason: 'dropped' },
@@ -316,7 +322,7 @@ const MESSAGES: readonly Action[] = [
     button: beside('Delay'),
     menu: ofRow(/^Delay/),
     event: { type: 'network/rescheduled', sent: 'MESSAGE' },
-    look: (page, message) => rowOf(page, message).getByText('delayed: arrives in'),
+    look: (page, message) => messageRowOf(page, message).getByText('delayed: arrives in'),
   },
   {
     name: 'deliver now',
@@ -339,7 +345,7 @@ const MESSAGES: readonly Action[] = [
     button: beside('Release'),
     menu: ofRow('Release'),
     event: { type: 'network/rescheduled', sent: 'MESSAGE' },
-    look: (page, message) => rowOf(page, message).getByText('released: arrives in'),
+    look: (page, message) => messageRowOf(page, message).getByText('released: arrives in'),
   },
   {
     name: 'hold a kind',
@@ -374,7 +380,7 @@ const MESSAGES: readonly Action[] = [
   },
 ];
 
-const DATA: readonly Action[] = [
+const DATA: readonly TestedAction[] = [
   {
     name: 'put',
     button: async (page) => {
@@ -402,7 +408,7 @@ for (const [name, actions] of Object.entries(TABLES)) {
 }
 
 test('what is typed is recorded as the table has it', async ({ page }) => {
-  await openStand(page);
+  await openTableCluster(page);
   const message = await messageInList(page);
   const typed = ['put', 'cut a link, one way', 'slow disk', 'drop', 'hold a kind', 'kill PD'];
   for (const name of typed) {
@@ -418,11 +424,11 @@ test('the bar shows the cost, and holds the shortcuts only while it is visible',
   page,
 }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
-  await openStand(page);
+  await openTableCluster(page);
   for (const line of ['put ann 1', 'put bob 2', 'wait 1s', 'kill s2']) await run(page, line);
   for (const node of ['s1', 's2', 'pd1', 's3']) {
     await card(page, node).click({ position: { x: 20, y: 20 } });
-    await expect(thingBar(page)).toHaveAccessibleName(
+    await expect(entityToolbar(page)).toHaveAccessibleName(
       RegExp(`for ${node.replace('pd1', 'pd')}`, 'i'),
     );
   }
@@ -438,17 +444,17 @@ test('the bar shows the cost, and holds the shortcuts only while it is visible',
   await page.keyboard.press('Escape');
   expect(await axeFindings(page, sidePanel(page))).toEqual([]);
   await page.setViewportSize({ width: 1280, height: 720 });
-  await expect(thingBar(page)).toBeInViewport({ ratio: 1 });
+  await expect(entityToolbar(page)).toBeInViewport({ ratio: 1 });
 
   await page.locator('.stage').click({ position: { x: 4, y: 200 } });
-  await expect(thingBar(page)).toBeHidden();
+  await expect(entityToolbar(page)).toBeHidden();
   await card(page, 's1').dblclick({ position: { x: 20, y: 20 } });
   await expect(sidePanel(page)).toContainText('Store 1');
 
   // After Why, K asks for its target.
   const before = (await commands(page)).length;
   await fromBar(card(page, 'c1'), 'Why?');
-  await expect(thingBar(page)).toBeHidden();
+  await expect(entityToolbar(page)).toBeHidden();
   await press(page, 'k');
   await expect(noticeBar(page)).toContainText('Kill: choose a store, a client or PD.');
   await card(page, 's1').hover();
@@ -474,7 +480,7 @@ test('the bar shows the cost, and holds the shortcuts only while it is visible',
 });
 
 test('a cluster that is made after the bank has the usual form', async ({ page }) => {
-  await openStand(page);
+  await openTableCluster(page);
   const operation = page.getByRole('combobox', { name: 'Operation' });
   await byPalette(page, 'Open the bank');
   await expect(page.locator('main [data-key=ann]').first()).toBeVisible();
@@ -494,7 +500,7 @@ test('a cluster that is made after the bank has the usual form', async ({ page }
 test('a key’s bar writes it as the kind that it is, even if it is long and binary', async ({
   page,
 }) => {
-  await openStand(page);
+  await openTableCluster(page);
   const key = `'\\x00\\xff${'k'.repeat(70)} '`;
   for (const line of [`put ${key} 1`, 'begin', `put ${key} 50`, 'put zoe 5', 'commit', 'wait 2s'])
     await run(page, line);

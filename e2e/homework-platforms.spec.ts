@@ -16,13 +16,13 @@ import {
   linkOf,
   RULES,
 } from '../src/testing/fixtures/class.ts';
-import { OWN_EXPERIMENT } from '../src/testing/fixtures/own-experiment.ts';
+import { CUSTOM_EXPERIMENT } from '../src/testing/fixtures/custom-experiment.ts';
 import { examplesOf } from '../src/testing/manual.ts';
-import { openDoor } from './support/road.ts';
+import { openAudiencePage } from './support/road.ts';
 import { playUntil } from './support/lesson.ts';
 import { expect, freshTest, test, type Page } from './support/test.ts';
 import { drawFewerFrames } from './support/fewer-frames.ts';
-import { look } from './support/screen-page.ts';
+import { checkAndShoot } from './support/screen-page.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -79,16 +79,18 @@ test('an experiment is set, guessed and answered, and namesakes get their own gr
   test.slow();
   const input = page.locator('main input[type=file]');
   await page.goto(fast);
-  await openDoor(page, 'teachers');
+  await openAudiencePage(page, 'teachers');
   await button(page, /^Assignments/).click();
-  await input.setInputFiles(fileOf('mine.json', JSON.stringify({ ...OWN_EXPERIMENT, ask: null })));
+  await input.setInputFiles(
+    fileOf('mine.json', JSON.stringify({ ...CUSTOM_EXPERIMENT, ask: null })),
+  );
   await expect(page.getByText(/has no `ask`/)).toBeVisible();
-  await input.setInputFiles(fileOf('mine.json', JSON.stringify(OWN_EXPERIMENT)));
+  await input.setInputFiles(fileOf('mine.json', JSON.stringify(CUSTOM_EXPERIMENT)));
   await page.getByRole('checkbox', { name: 'Does every replica help?' }).check();
   await page.getByRole('spinbutton', { name: /Who votes/ }).fill('3');
   const link = await page.getByLabel('Link for the class').inputValue();
   await expect(page.getByText('loom serve 0.0.0.0')).toBeVisible();
-  await look(page, 'experiment-set');
+  await checkAndShoot(page, 'experiment-set');
 
   await page.goto(link);
   await page.getByLabel('Your name').fill('Ann Lee');
@@ -97,11 +99,11 @@ test('an experiment is set, guessed and answered, and namesakes get their own gr
   await page.reload();
   await button(page, '<b>All</b>').click();
   await expect(page.getByText('Thanks for your answer.')).toBeVisible();
-  await look(page, 'experiment-answered');
+  await checkAndShoot(page, 'experiment-answered');
   await expect(button(page, 'Next task')).toBeVisible();
   await button(page, /^Assignment$/).click();
   await expect(button(page, /^Who votes\? 3 points .* Answered$/)).toBeVisible();
-  await look(page, 'experiment-tasks');
+  await checkAndShoot(page, 'experiment-tasks');
   const work = (await download(page, 'Save a file to hand in')).toString();
   await button(page, 'Change the name').click();
   await button(page, 'Start as another person').click();
@@ -111,7 +113,7 @@ test('an experiment is set, guessed and answered, and namesakes get their own gr
   await expect(button(page, 'Run the experiment')).toBeDisabled();
 
   await page.goto(fast);
-  await openDoor(page, 'teachers');
+  await openAudiencePage(page, 'teachers');
   await button(page, /^Gradebook/).click();
   await button(page, 'Add the roster').click();
   await page
@@ -125,7 +127,7 @@ test('an experiment is set, guessed and answered, and namesakes get their own gr
     fileOf('b.json', work.replace('"all"', '"two"')),
   ]);
   await expect(page.getByRole('heading', { name: 'Three things need a look.' })).toBeVisible();
-  await look(page, 'namesakes');
+  await checkAndShoot(page, 'namesakes');
   await button(page, /^This is .*al2@/)
     .first()
     .click();
@@ -137,7 +139,7 @@ test('an experiment is set, guessed and answered, and namesakes get their own gr
   await expect(page.getByRole('dialog')).toContainText(
     /The right answer: <b>All<\/b>.*Stores = 1: /,
   );
-  await look(page, 'experiment-cell');
+  await checkAndShoot(page, 'experiment-cell');
   await page.keyboard.press('Escape');
   await button(page, 'Who votes?').click();
   await expect(page.getByRole('row', { name: '<b>All</b> (right) 1' })).toBeVisible();
@@ -149,14 +151,14 @@ test('a teacher picks tasks, a student does them, and the link that comes back o
 }) => {
   test.slow();
   await page.goto(fast);
-  await openDoor(page, 'teachers');
+  await openAudiencePage(page, 'teachers');
   await button(page, /^Assignments/).click();
   await page.getByLabel('Title').fill('Week 2: elections');
   for (const task of ['Two leaders at once', 'Who gets a vote?', 'The case of the missing write'])
     await page.getByLabel(task).check();
   await expect(page.getByText('Solved with each of 20 seeds.')).toBeVisible();
   const link = await page.getByLabel('Link for the class').inputValue();
-  await look(page, 'assignments');
+  await checkAndShoot(page, 'assignments');
 
   const student = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   await student.addInitScript(drawFewerFrames);
@@ -179,7 +181,7 @@ test('a teacher picks tasks, a student does them, and the link that comes back o
   await expect(button(student, 'Fix the rule')).toBeVisible({ timeout: 120_000 });
   await button(student, 'Assignment').click();
   await expect(button(student, /Not solved yet$/)).toBeVisible();
-  await look(student, 'homework');
+  await checkAndShoot(student, 'homework');
   await button(student, 'Copy the link to hand in').click();
   await expect(student.getByText('Copy this by hand.')).toBeVisible();
   const handedIn = await student.getByLabel('The link', { exact: true }).inputValue();
@@ -221,7 +223,7 @@ test('a teacher’s own rule exercise is assigned without its answer, solved and
   test.slow();
   const LONG = { timeout: 150_000 };
   await page.goto(fast);
-  await openDoor(page, 'teachers');
+  await openAudiencePage(page, 'teachers');
   const chooser = page.waitForEvent('filechooser');
   await button(page, 'Open a lesson from a file').click();
   await (await chooser).setFiles(fileOf('follow.yaml', OWN_RULE));
@@ -231,7 +233,7 @@ test('a teacher’s own rule exercise is assigned without its answer, solved and
   await page.getByRole('checkbox', { name: 'Whom do I follow?' }).check();
   await expect(page.getByText('Your answer passes the referee.')).toBeVisible(LONG);
   await expect(page.getByText(/A determined student can work out/)).toBeVisible();
-  await look(page, 'own-rule');
+  await checkAndShoot(page, 'own-rule');
   const link = await page.getByLabel('Link for the class').inputValue();
   const kept = await download(page, 'Save your file');
   const packed = unzipSync(await download(page, 'Save a SCORM package'));
@@ -257,7 +259,7 @@ test('a teacher’s own rule exercise is assigned without its answer, solved and
   const work = await download(page, 'Save a file to hand in');
   expect(await page.evaluate(() => JSON.stringify(localStorage))).toContain('answer: myTerm <=');
 
-  await openDoor(page, 'teachers');
+  await openAudiencePage(page, 'teachers');
   await button(page, /^Gradebook/).click();
   await page.locator('main input[type=file]').setInputFiles(fileOf('zoe.json', work));
   await expect(button(page, /2 tries$/)).toBeVisible(LONG);
@@ -291,7 +293,7 @@ test.describe('with a touch screen', () => {
       'class.zip': classZip(students, 'moodle'),
     };
     await page.goto(fast);
-    await openDoor(page, 'teachers');
+    await openAudiencePage(page, 'teachers');
     await button(page, /^Gradebook/).click();
     await page.locator('input[type=file]').setInputFiles(fileOf('week.yaml', given['week.yaml']));
     await button(page, 'Add the roster').click();
@@ -328,7 +330,7 @@ test.describe('with a touch screen', () => {
 
     await page.locator('main input[type=file]').setInputFiles(fileOf('late.txt', benji));
     await expect(page.getByRole('heading', { name: '8 things need a look.' })).toBeVisible();
-    await look(page, 'gradebook');
+    await checkAndShoot(page, 'gradebook');
     await button(page, 'Who can be elected?').click();
     await expect(
       page
@@ -336,7 +338,7 @@ test.describe('with a touch screen', () => {
         .getByRole('row', { name: /\(right\)/ })
         .first(),
     ).toBeVisible();
-    await look(page, 'class-answers');
+    await checkAndShoot(page, 'class-answers');
     await page.keyboard.press('Escape');
     await page.setViewportSize({ width: 390, height: 844 });
     await button(page, /^This is Liam/).tap();
@@ -366,7 +368,7 @@ test('an unsolved attempt is handed in, and an author who opens the class link k
   await page.evaluate(() => window.lab.run('kill s2'));
   await button(page, 'Hand in this attempt').click();
   await page.getByLabel('Your name').fill('Mia Park');
-  await look(page, 'early');
+  await checkAndShoot(page, 'early');
   await button(page, 'Copy the link to hand in').click();
   await page.goto(await page.getByLabel('The link', { exact: true }).inputValue());
   await expect(page.getByRole('heading', { name: 'Not solved.' })).toBeVisible();
@@ -412,11 +414,11 @@ test('the SCORM package starts, is left, resumes and finishes in an independent 
   const tasks = [
     { challenge: 'two-leaders', points: 2 },
     { lesson: 'case-lost-write' },
-    { experiment: OWN_EXPERIMENT },
+    { experiment: CUSTOM_EXPERIMENT },
   ];
   const week = assignmentWith(tasks, { title, pass: 70 });
   await page.goto(fast);
-  await openDoor(page, 'teachers');
+  await openAudiencePage(page, 'teachers');
   await button(page, /^Assignments/).click();
   await page
     .locator('input[type=file]')

@@ -10,7 +10,7 @@ import { savedTable } from './support/files.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';
 import { expect, test } from './support/test.ts';
-import { openDoor } from './support/road.ts';
+import { openAudiencePage } from './support/road.ts';
 import { playUntil } from './support/lesson.ts';
 import { addFiles, fileOf } from './support/live-page.ts';
 
@@ -42,7 +42,7 @@ test('a student’s work outlasts a reload, and counts in the gradebook under th
   const work = readFileSync(await (await saving).path(), 'utf8');
   await expect(page.getByText(`Saved ${(await saving).suggestedFilename()}.`)).toBeVisible();
 
-  await openDoor(page, 'teachers');
+  await openAudiencePage(page, 'teachers');
   await page.getByRole('button', { name: /^Gradebook/ }).click();
   await page
     .locator('input[type=file]')

@@ -5,7 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { expect, test as base, type Page } from 'playwright/test';
-import { root } from '../src/scripts/house.mjs';
+import { root } from '../src/scripts/project.mjs';
 import { complete, waitForPhase } from './support/live-page.ts';
 
 /** `LOOM_DIST` names another build to serve. */

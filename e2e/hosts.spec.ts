@@ -14,10 +14,10 @@ import {
   countOf,
   eventfulRecording,
   growingRecording,
-  inNode,
-  MEMBERS_TOLD,
+  replayInNode,
+  MEMBERSHIP_RECORDS,
   membersRecording,
-  type Recorded,
+  type HashedRecording,
 } from './support/recordings.ts';
 
 test.use(SMALL_WINDOW);
@@ -27,7 +27,7 @@ test.describe.configure({ timeout: 480_000 });
 const STEPS = countOf('LOOM_STEPS', 100);
 
 /** Plays the recording to its end on the page, at each pace for a while, and returns the final hash. */
-async function followed(page: Page, { recording }: Recorded, rng: Rng): Promise<string> {
+async function followed(page: Page, { recording }: HashedRecording, rng: Rng): Promise<string> {
   const end = (recording.end?.at ?? 0) / 1000;
   const opened = await page.evaluate(async (data) => {
     await window.lab.stop();
@@ -57,8 +57,11 @@ async function followed(page: Page, { recording }: Recorded, rng: Rng): Promise<
 }
 
 /** Checks in Node first that the recording contains the intended records, and that a replay gives its hash. */
-async function eventful(recorded: Recorded, types: readonly string[]): Promise<Recorded> {
-  const { hash, records } = await inNode(recorded.recording);
+async function eventful(
+  recorded: HashedRecording,
+  types: readonly string[],
+): Promise<HashedRecording> {
+  const { hash, records } = await replayInNode(recorded.recording);
   expect(hash).toBe(recorded.hash);
   const told = new Set<string>(records.map(({ event }) => event.type));
   expect(types.filter((type) => !told.has(type))).toEqual([]);
@@ -78,7 +81,7 @@ const RECORDINGS = [
   {
     name: 'members, leaders, snapshots and clocks change',
     record: membersRecording,
-    holds: MEMBERS_TOLD,
+    holds: MEMBERSHIP_RECORDS,
   },
   {
     name: 'splits, a store joins, another is emptied',
@@ -109,12 +112,14 @@ test('full queues give Node’s hash in every host, in the past and after a relo
   page,
 }) => {
   const recorded = await busyRecording(1);
-  expect(JSON.stringify((await inNode(recorded.recording)).records)).toContain('ServerIsBusy');
+  expect(JSON.stringify((await replayInNode(recorded.recording)).records)).toContain(
+    'ServerIsBusy',
+  );
   const expectNodesHash = async (): Promise<void> => {
     await page.evaluate(() => window.lab.stop());
     const recording = JSON.parse(await page.evaluate(() => window.lab.export())) as Recording;
     expect(recording.commands[0]).toMatchObject({ command: { type: 'load' } });
-    expect(await page.evaluate(() => window.lab.hash())).toBe((await inNode(recording)).hash);
+    expect(await page.evaluate(() => window.lab.hash())).toBe((await replayInNode(recording)).hash);
   };
   for (const { query, is } of HOSTS) {
     await openLoom(page, query);

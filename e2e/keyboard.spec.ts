@@ -10,7 +10,7 @@ import {
   fromPanels,
   selection,
   noticeBar,
-  thingBar,
+  entityToolbar,
 } from './support/bench.ts';
 import { card, commands, pressWhileComposing, promptOf } from './support/gestures.ts';
 import { openLoom, openStopped } from './support/live-page.ts';
@@ -60,16 +60,16 @@ test('a run by keyboard alone', async ({ page }) => {
   // A number key selects a store, K kills it, and R restarts it.
   await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
   await page.keyboard.press('2');
-  await expect(thingBar(page)).toHaveAccessibleName('Actions for S2');
+  await expect(entityToolbar(page)).toHaveAccessibleName('Actions for S2');
   await page.keyboard.press('Tab');
-  await expect(thingBar(page).getByRole('button', { name: 'Kill' })).toBeFocused();
+  await expect(entityToolbar(page).getByRole('button', { name: 'Kill' })).toBeFocused();
   await expect(selection(page)).toContainText('If you kill S2');
   await page.keyboard.press('k');
   await expect(page.getByRole('button', { name: /^S2, down/ })).toBeVisible();
   await page.keyboard.press('r');
   await expect(page.getByRole('button', { name: /^S2, (follower|leader|starting)/ })).toBeVisible();
   await page.keyboard.press('Escape');
-  await expect(thingBar(page)).toBeHidden();
+  await expect(entityToolbar(page)).toBeHidden();
 
   // With no store selected, R kills the leader, and a second R restarts it.
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
@@ -89,7 +89,7 @@ test('a run by keyboard alone', async ({ page }) => {
   await page.keyboard.press('l');
   await expect(page.getByRole('region', { name: 'Event log' })).toBeHidden();
   await page.keyboard.press('Escape');
-  await expect(thingBar(page)).toBeHidden();
+  await expect(entityToolbar(page)).toBeHidden();
 
   // With a tool active, a number key chooses its target. Esc would deselect the tool.
   await page.keyboard.press('x');
@@ -169,11 +169,11 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   // Enter selects a store, Tab leads to its bar, and the arrows move along it.
   await tabTo(page, 'main [data-node=s2]');
   await page.keyboard.press('Enter');
-  await expect(thingBar(page)).toBeVisible();
+  await expect(entityToolbar(page)).toBeVisible();
   await page.keyboard.press('Tab');
-  await expect(thingBar(page).getByRole('button', { name: 'Kill' })).toBeFocused();
+  await expect(entityToolbar(page).getByRole('button', { name: 'Kill' })).toBeFocused();
   await page.keyboard.press('ArrowRight');
-  await expect(thingBar(page).getByRole('button', { name: 'Pause node' })).toBeFocused();
+  await expect(entityToolbar(page).getByRole('button', { name: 'Pause node' })).toBeFocused();
   await page.keyboard.press('Enter');
   await recorded(page, 'pause s2');
   await page.keyboard.press('Escape');
@@ -198,9 +198,9 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   await page.keyboard.press('Enter');
   // Shift+Tab goes from the panel back to its entity, but passes through the panel on its way to the top bar.
   const square = page.locator('.link-square[data-way="s3>s2"]');
-  await expect(thingBar(page)).toBeVisible();
+  await expect(entityToolbar(page)).toBeVisible();
   await page.keyboard.press('Tab');
-  await expect(thingBar(page).getByRole('button').first()).toBeFocused();
+  await expect(entityToolbar(page).getByRole('button').first()).toBeFocused();
   await page.keyboard.press('Shift+Tab');
   await expect(square).toBeFocused();
   for (let presses = 0; presses < 60 && !(await focusIsIn(page, '.top-bar *')); presses++)
@@ -334,7 +334,7 @@ test('Space belongs to time after a click, and to a control that the keyboard re
   await showView(page, 'Cluster');
   await spaceTogglesTime();
   await nodeOf(page, 's1').click();
-  await thingBar(page).getByRole('button', { name: 'More' }).click();
+  await entityToolbar(page).getByRole('button', { name: 'More' }).click();
   await expect(page.getByRole('menuitem').last()).toBeInViewport({ ratio: 1 });
   await menuEntry(page, 'Disk').click();
   await page.keyboard.press('ArrowLeft');

@@ -3,7 +3,7 @@
 import { run, openLoom, openStopped } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
 import { expect, test } from './support/test.ts';
-import { fromBar, sidePanel, story, thingBar } from './support/bench.ts';
+import { fromBar, sidePanel, story, entityToolbar } from './support/bench.ts';
 
 test('Keys in free play, and the lessons about keys', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
@@ -30,10 +30,10 @@ test('Keys in free play, and the lessons about keys', async ({ page }) => {
   await expect(seek).toHaveValue('k47');
   await expect(sidePanel(page)).toContainText('Seek k47 lands on k47 = 37');
   await page.locator('[data-key="k48"]').click();
-  await expect(thingBar(page)).toHaveAccessibleName(/k48/);
+  await expect(entityToolbar(page)).toHaveAccessibleName(/k48/);
   await page.keyboard.press('Escape');
   await page.locator('.keys [data-region="1"]').click();
-  await expect(thingBar(page)).toHaveAccessibleName(/Region 1/);
+  await expect(entityToolbar(page)).toHaveAccessibleName(/Region 1/);
   await page.keyboard.press('Escape');
 
   // A leader that moves or is still being elected would add another rejection to the one that is expected below.

@@ -3,10 +3,10 @@
 import { hasChineseFont } from '../src/scripts/system-tools.mjs';
 import { readTranslations } from '../src/scripts/translation-files.mjs';
 import { scramble } from '../src/testing/scrambled-language.ts';
-import { SCREENS, type Reader, type State } from './support/screens.ts';
+import { SCREENS, type LocalizedPage, type ScreenState } from './support/screens.ts';
 import { faultsAtEverySize, SIZES } from './support/sweep.ts';
 import { expect, test, type Page } from './support/test.ts';
-import { dataOf, readTexts, untranslated, type Text, textsAt } from './support/untranslated.ts';
+import { dataOf, readTexts, untranslated, type PageText, textsAt } from './support/untranslated.ts';
 import { hidePaint } from './support/live-page.ts';
 import { settled } from './support/settled.ts';
 
@@ -19,10 +19,10 @@ test.use({ storageState: { cookies: [], origins: [] } });
 
 test.beforeAll(() => expect(hasChineseFont(), 'This sweep needs a Chinese font.').toBe(true));
 
-type Look = (state: State) => Promise<void>;
+type Look = (state: ScreenState) => Promise<void>;
 
 /** Runs a check with everything beneath a menu or dialog hidden, and then closes the menu or dialog. */
-async function lookAtCover(page: Page, state: State, look: Look): Promise<void> {
+async function checkOverlay(page: Page, state: ScreenState, look: Look): Promise<void> {
   const content = `body :not(${state.shows}, ${state.shows} *) { visibility: hidden !important }
     ${state.shows} { visibility: visible }`;
   const style = await page.addStyleTag({ content });
@@ -32,7 +32,11 @@ async function lookAtCover(page: Page, state: State, look: Look): Promise<void> 
 }
 
 /** Opens each state in turn, and calls `look` while it shows. */
-async function walk(reader: Reader, states: readonly State[], look: Look): Promise<void> {
+async function walk(
+  reader: LocalizedPage,
+  states: readonly ScreenState[],
+  look: Look,
+): Promise<void> {
   const { page } = reader;
   await page.emulateMedia({ reducedMotion: 'reduce' });
   for (const state of states) {
@@ -44,15 +48,16 @@ async function walk(reader: Reader, states: readonly State[], look: Look): Promi
     // Move the pointer away, or it would open a tooltip for whatever ends up under it.
     await page.mouse.move(-1, -1);
     await hidePaint(page);
-    await (state.covers ? lookAtCover(page, state, look) : look(state));
+    await (state.covers ? checkOverlay(page, state, look) : look(state));
   }
 }
 
-const sizesOf = ({ needsDesk }: State) => SIZES.filter((size) => !needsDesk || size !== PHONE);
+const sizesOf = ({ needsDesk }: ScreenState) =>
+  SIZES.filter((size) => !needsDesk || size !== PHONE);
 
 for (const { name: screen, states } of SCREENS) {
   test(`${screen}: every word is translated`, async ({ page }) => {
-    const texts: Text[] = [];
+    const texts: PageText[] = [];
     const names: string[] = [];
     await walk({ page, language: 'scrambled', say: scramble, names }, states, async (state) => {
       texts.push(...(await textsAt(page, await readTexts(page), [WIDE, sizesOf(state).at(-1)!])));

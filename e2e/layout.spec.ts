@@ -2,7 +2,7 @@
 
 import { builtInExercises } from '../src/exercises/catalog.ts';
 import { serveCardsLesson } from './support/cards-lesson.ts';
-import type { FaultKind } from './support/layout-faults.ts';
+import type { LayoutFaultKind } from './support/layout-faults.ts';
 import { faultsNow, sweepRule } from './support/sweep.ts';
 import { expect, test } from './support/test.ts';
 import { openMoment } from './support/moments.ts';
@@ -15,7 +15,7 @@ for (const exercise of builtInExercises().filter(
     expect(await sweepRule(page, exercise)).toEqual([]);
   });
 
-const DAMAGE: readonly [kind: FaultKind, css: string, finding: RegExp][] = [
+const DAMAGE: readonly [kind: LayoutFaultKind, css: string, finding: RegExp][] = [
   ['overlapping cards', '.replica-card { inset: 300px !important }', /Store 1.* and .*Store 2/],
   ['clipped text', '.lesson-head { height: 10px; overflow: hidden }', /cut off by lesson-head/],
   ['clipped text', '.lesson-head { margin-top: -50px }', /runs into lesson-head/],

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { writeAssignmentLink } from '../src/grading/assignment-link.ts';
 import { writeAssignmentText } from '../src/grading/assignment-text.ts';
 import { assignmentWith } from '../src/testing/fixtures/class.ts';
-import { openDoor } from './support/road.ts';
+import { openAudiencePage } from './support/road.ts';
 import { expect, test } from './support/test.ts';
 import { playUntil } from './support/lesson.ts';
 
@@ -53,7 +53,7 @@ test('an old answer outlasts a new question, and new work names its revision', a
   expect(ann.buffer.toString()).toContain('{"answers":{"erased":"yes"},"kind":"lesson"}');
   expect(bob.buffer.toString()).toMatch(/"revision":"[\da-f]{8}"/);
 
-  await openDoor(page, 'teachers');
+  await openAudiencePage(page, 'teachers');
   await button(/^Gradebook/).click();
   const files = page.locator('input[type=file]');
   const buffer = Buffer.from(writeAssignmentText(week));

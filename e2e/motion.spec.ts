@@ -2,7 +2,7 @@
 
 import { expect, test } from './support/test.ts';
 import { ringFixture } from '../src/testing/fixtures/ring-fixture.ts';
-import { showStaticPage, textsInTheWay } from './support/screen-page.ts';
+import { showStaticPage, overlappingTexts } from './support/screen-page.ts';
 
 const still = { records: ringFixture().records, at: 13_705_000 };
 
@@ -22,7 +22,7 @@ test('messages are drawn, and nothing takes time', async ({ page }) => {
       .map((element) => `${element.tagName} ${element.getAttribute('class')}`),
   );
   expect(lasting).toEqual([]);
-  expect(await textsInTheWay(page)).toEqual([]);
+  expect(await overlappingTexts(page)).toEqual([]);
 });
 
 test('with motion, nothing loops, and an unchanged picture is not drawn again', async ({

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { strFromU8, unzipSync } from 'fflate';
 import { classContent, classFile, type ClassContent } from '../src/grading/class-file.ts';
 import { scormPackage } from '../src/grading/scorm.ts';
-import type { Text } from '../src/language/authored.ts';
+import type { LocalizedText } from '../src/language/authored.ts';
 import { LIBRARY } from '../src/lessons/library.ts';
 import { assignmentWith } from '../src/testing/fixtures/class.ts';
 import { expect, freshTest as test, type Page } from './support/test.ts';
@@ -14,14 +14,14 @@ const DOWNLOAD = expect.stringMatching(/^Download this file, then open it/);
 const DOWNLOAD_ZH = expect.stringMatching(/^请下载这个文件/);
 
 const built = (path: string): Uint8Array => readFileSync(`dist/${path}`);
-const week = (title: Text) => assignmentWith([{ challenge: 'two-leaders' }], { title });
+const week = (title: LocalizedText) => assignmentWith([{ challenge: 'two-leaders' }], { title });
 
 async function fileOf(content: ClassContent): Promise<string> {
   const made = await classFile(content, built);
   return made.ok ? strFromU8(made.html) : made.reason;
 }
 
-const weekFile = (title: Text): Promise<string> => fileOf(classContent(week(title), []));
+const weekFile = (title: LocalizedText): Promise<string> => fileOf(classContent(week(title), []));
 
 async function linesOf(page: Page, body: string, policy = ''): Promise<string[]> {
   const headers = { 'Content-Type': 'text/html', 'Content-Security-Policy': policy };

@@ -1,7 +1,7 @@
 // Tests “When was it decided?”, from opening it through Why, the palette or a link to its answer and the runs behind it.
 
 import { readFileSync } from 'node:fs';
-import type { Lab } from '../src/lab/lab.ts';
+import type { ClusterLab } from '../src/lab/lab.ts';
 import { measureOdds } from '../src/package/odds.ts';
 import { played, SPLIT_VOTE } from '../src/testing/fixtures/odds-runs.ts';
 import { fromBar, nodeOf } from './support/bench.ts';
@@ -18,7 +18,7 @@ const headline = (page: Page): Locator => page.getByRole('heading', { level: 1 }
 const finished = (page: Page): Promise<void> =>
   page.locator('[data-stage=done]').waitFor({ timeout: 300_000 });
 
-function fragmentOf(lab: Lab): string {
+function fragmentOf(lab: ClusterLab): string {
   const link = lab.link();
   if (!link.ok) throw new Error(link.reason);
   return link.fragment;

@@ -3,7 +3,7 @@
 
 import { must } from '../src/base/assert.ts';
 import { OPENINGS } from '../src/lessons/openings/all.ts';
-import { bookendId, CHAPTERS, type Chapter } from '../src/lessons/road.ts';
+import { chapterSceneId, CHAPTERS, type Chapter } from '../src/lessons/road.ts';
 import type { StepAction } from '../src/scenes/scene-format.ts';
 import { isWholeMatrix } from '../src/testing/harness/whole-matrix.ts';
 import { goldenOf, stepEnded } from './support/lesson.ts';
@@ -84,9 +84,9 @@ for (const [name, hand] of Object.entries(HANDS))
       const condition = HARMS[chapter.id];
       if (condition === undefined || (!isWholeMatrix && !SAMPLE.includes(title))) continue;
       test(`${title}: only the simple design comes to harm`, async ({ page }) => {
-        const harm = await play(page, bookendId(chapter, 'opening'), hand);
+        const harm = await play(page, chapterSceneId(chapter, 'opening'), hand);
         await expectTrue(page, condition);
-        const outcome = await play(page, bookendId(chapter, 'closing'), hand);
+        const outcome = await play(page, chapterSceneId(chapter, 'closing'), hand);
         await expect(outcomesOf(page)).toHaveText([harm, outcome]);
         for (const each of await outcomesOf(page).all()) await expect(each).toBeInViewport();
         await expectTrue(page, `!(${condition})`);

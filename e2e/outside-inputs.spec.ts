@@ -9,7 +9,7 @@ import { decodeText } from '../src/lab/files/decode.ts';
 import { chooseWith, dropOn, openRecordingFile, savedTable } from './support/files.ts';
 import { openStopped } from './support/live-page.ts';
 import { expect, test } from './support/test.ts';
-import { openDoor } from './support/road.ts';
+import { openAudiencePage } from './support/road.ts';
 import { namesIn } from '../src/scripts/listing.mjs';
 
 const folder = process.env['LOOM_INPUTS'];
@@ -92,7 +92,7 @@ function filesOf<Right>(kind: string, table: Readonly<Record<string, Right>>) {
 if (folder !== undefined) {
   test('hand-ins', async ({ page }) => {
     await openStopped(page, QUERY);
-    await openDoor(page, 'teachers');
+    await openAudiencePage(page, 'teachers');
     await page.getByRole('button', { name: /^Gradebook/ }).click();
     const rowsOf = (csv: string) => csv.trim().split('\r\n').slice(1);
     for (const { name, path, right } of filesOf('hand-ins', HAND_INS)) {
@@ -107,7 +107,7 @@ if (folder !== undefined) {
   test('lessons', async ({ page }) => {
     const files = filesOf('lessons', LESSONS);
     await openStopped(page, QUERY);
-    await openDoor(page, 'teachers');
+    await openAudiencePage(page, 'teachers');
     for (const { name, path, right } of files) {
       const [status, says] = right;
       expect

@@ -3,7 +3,7 @@
 
 import { expect, test, type Page } from './support/test.ts';
 import { complete, openStopped, run, waitForPhase, SMALL_WINDOW } from './support/live-page.ts';
-import { eventfulRecording, inNode } from './support/recordings.ts';
+import { eventfulRecording, replayInNode } from './support/recordings.ts';
 import { settled } from './support/settled.ts';
 import type { Recording } from '../src/sim/recording.ts';
 
@@ -43,7 +43,7 @@ test('while time is stopped, awaited calls are exact: the same calls, the same j
   expect(await page.evaluate(() => window.lab.now())).toBe(opening);
   expect(await script(page)).toBe(first);
   const recording = JSON.parse(await page.evaluate(() => window.lab.export())) as Recording;
-  expect((await inNode(recording)).hash).toBe(first);
+  expect((await replayInNode(recording)).hash).toBe(first);
 });
 
 test('the opening is shortly before the first election, and a wait can be canceled', async ({

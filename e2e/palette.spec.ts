@@ -137,7 +137,7 @@ test('Show all has what each command caused first, and keeps it in another histo
   await type(page, 'campaign s2');
   await page.keyboard.press('/');
   await button(page, 'Show all').click();
-  const told = newest(page).locator('.palette-told');
+  const told = newest(page).locator('.palette-result');
   await expect(told).toHaveText([/You made S2 start an election$/, /S2 started a pre-vote$/]);
   await run(page, 'wait 1s');
   const ignores = /S\d ignored S2's vote request: .* \d ticks? ago$/;
@@ -289,7 +289,7 @@ test('damaged lines and links: the page stays, and says what is wrong', async ({
   // Plain words are a search, and a number makes them a line.
   for (const line of samples.filter((each) => /\S\s.*\d/.test(each))) {
     await enter(page, line.replaceAll(/\p{Cc}|\p{Cs}/gu, ' ').trim());
-    await expect(newest(page).locator('.palette-told').first()).not.toHaveText('…');
+    await expect(newest(page).locator('.palette-result').first()).not.toHaveText('…');
   }
   const made = await page.evaluate(() => window.lab.run('share'));
   if (!made.ok || made.kind !== 'link') throw new Error('a link');

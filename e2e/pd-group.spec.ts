@@ -2,9 +2,9 @@
 // journal is the one that Node computes, also after a reload.
 
 import type { Recording } from '../src/sim/recording.ts';
-import { sidePanel, selection, thingBar } from './support/bench.ts';
+import { sidePanel, selection, entityToolbar } from './support/bench.ts';
 import { openStopped, reload, run } from './support/live-page.ts';
-import { inNode } from './support/recordings.ts';
+import { replayInNode } from './support/recordings.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shootThemes, takesShots } from './support/shots.ts';
 import { expect, test, type Page } from './support/test.ts';
@@ -54,7 +54,7 @@ test('with a worker and a database for each member, the hash is Node’s, also a
   await openStopped(page, '?seed=7&pds=3&host=workers');
   const same = async () => {
     const recording = JSON.parse(await page.evaluate(() => window.lab.export())) as Recording;
-    expect(await page.evaluate(() => window.lab.hash())).toBe((await inNode(recording)).hash);
+    expect(await page.evaluate(() => window.lab.hash())).toBe((await replayInNode(recording)).hash);
   };
   const lines = ["wait until {leader('r1')}", 'begin', 'put ann 1', 'commit', 'wait 1s'];
   for (const line of [
@@ -102,7 +102,7 @@ test.describe('on a phone', () => {
     await expect(member(page, 'pd2')).toHaveAccessibleName('Placement driver PD2, leader');
 
     await member(page, 'pd2').tap();
-    const kill = thingBar(page).getByRole('button', { name: 'Kill' });
+    const kill = entityToolbar(page).getByRole('button', { name: 'Kill' });
     await kill.tap();
     await expect(selection(page)).toContainText('If you kill PD2, PD elects a new leader.');
     await expect(member(page, 'pd2')).toHaveAccessibleName('Placement driver PD2, leader');

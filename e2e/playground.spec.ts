@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, freshTest as test, type Page } from './support/test.ts';
 import { servePage } from '../src/cli/playground/page-server.ts';
-import type { DoorClient } from '../src/testing/playground/door-client.ts';
+import type { GrpcTestClient } from '../src/testing/playground/grpc-test-client.ts';
 import { testPlayground } from '../src/testing/playground/test-playground.ts';
 import { chooseWith, dropOn } from './support/files.ts';
 import { openLoom } from './support/live-page.ts';
@@ -43,7 +43,7 @@ const setHidden = (page: Page, isHidden: boolean): Promise<void> =>
 
 /** Writes through the store that PD names, and tries again as a client library would. */
 const writerOf =
-  (client: DoorClient) =>
+  (client: GrpcTestClient) =>
   (key: string, value = 'v'): Promise<void> =>
     expect(async () => {
       const route = await client.route('raw', key);
@@ -51,7 +51,7 @@ const writerOf =
       expect((await client.store(route, 'RawGet', { key })).value).toBe(value);
     }).toPass({ intervals: [200] });
 
-const CALL = '.calls [aria-level="1"]:has([data-fate])';
+const CALL = '.calls [aria-level="1"]:has([data-result])';
 
 const callsOn = (page: Page): Promise<string[]> => page.locator(CALL).allTextContents();
 
@@ -160,7 +160,7 @@ test('a short run opens from its link, and a long one from its file, with no pla
   const file = info.outputPath('run.loom.json');
   /** Pauses the playground once the page lists the read of this key, and gives what the page shows then. */
   const pauseAfter = async (key: string) => {
-    await expect(callRow(page, `get ${key}`).locator('[data-fate="ok"]')).toBeVisible();
+    await expect(callRow(page, `get ${key}`).locator('[data-result="ok"]')).toBeVisible();
     await press(page, 'Space');
     await expect(page.getByRole('heading', { name: /^Paused at/ })).toBeVisible();
     const hash = playground.lab.hash();

@@ -23,7 +23,7 @@ const SCREENS = [
 const LEAST = { threeStores: 22, more: 17 };
 
 /** Lists the text that is cut off, covered or too small. At a height of 720, the minimum size is 26, or 19 in a figure. */
-const wrongOnTheWall = (page: Page, leastInCluster: number): Promise<string[]> =>
+const projectorProblems = (page: Page, leastInCluster: number): Promise<string[]> =>
   page.evaluate((inCluster) => {
     const unit = Math.min(innerWidth / 1280, innerHeight / 720);
     const wall = document.querySelector('.present');
@@ -72,7 +72,7 @@ const wrongOnTheWall = (page: Page, leastInCluster: number): Promise<string[]> =
 async function checkWall(page: Page, least = LEAST.threeStores): Promise<void> {
   for (const screen of SCREENS) {
     await page.setViewportSize(screen);
-    await expect.poll(() => wrongOnTheWall(page, least), JSON.stringify(screen)).toEqual([]);
+    await expect.poll(() => projectorProblems(page, least), JSON.stringify(screen)).toEqual([]);
   }
 }
 

@@ -19,7 +19,7 @@ import {
   waitForNotice,
   SMALL_WINDOW,
 } from './support/live-page.ts';
-import { countOf, inNode } from './support/recordings.ts';
+import { countOf, replayInNode } from './support/recordings.ts';
 
 test.use(SMALL_WINDOW);
 
@@ -81,7 +81,7 @@ async function checkAll(page: Page): Promise<void> {
   const status = await page.evaluate(() => window.lab.status());
   expect(status.notices.map(({ kind }) => kind)).not.toContain('history-begins-anew');
   const recording = JSON.parse(await page.evaluate(() => window.lab.export())) as Recording;
-  const { hash, disks, records } = await inNode(recording);
+  const { hash, disks, records } = await replayInNode(recording);
   if ((await page.evaluate(() => window.lab.hash())) !== hash) {
     const { first, records: lived } = await page.evaluate(() => window.lab.events(0));
     const n = lived.findIndex((record, i) => !equalPlain(record, records[first + i]));
@@ -89,7 +89,7 @@ async function checkAll(page: Page): Promise<void> {
       records.slice(first + n, first + n + 2),
     );
   }
-  const empty = (await inNode({ ...recording, commands: [], end: null })).disks;
+  const empty = (await replayInNode({ ...recording, commands: [], end: null })).disks;
   /** The latest writes reach the log first, and the disks soon after. */
   const onDisks = async () => {
     const stored = await diskDigests(page);

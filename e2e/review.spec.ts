@@ -5,7 +5,11 @@ import { pathToFileURL } from 'node:url';
 import { must } from '../src/base/assert.ts';
 import { meetingNamed } from '../src/lessons/plans.ts';
 import { assignmentOf } from '../src/lessons/schedule.ts';
-import { handInFile, PARTICIPANTS, workshopPile } from '../src/testing/fixtures/workshop-class.ts';
+import {
+  handInFile,
+  PARTICIPANTS,
+  workshopHandIns,
+} from '../src/testing/fixtures/workshop-class.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { settled } from './support/settled.ts';
 import { expect, freshTest as test, type Page } from './support/test.ts';
@@ -54,7 +58,7 @@ test('a review replays Loom’s own solution, and counts a dropped hand-in', asy
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Loom’s own solution');
   await expect(page.locator('.review-picture .cluster-picture')).toBeVisible();
   await turn(page, 'PageUp');
-  await drop(page, await workshopPile(plan, PARTICIPANTS.slice(0, 1)));
+  await drop(page, await workshopHandIns(plan, PARTICIPANTS.slice(0, 1)));
   await expect(counts).toContainText(/1 .* handed in/, { timeout: 120_000 });
   await expectAnonymous(page);
 });
@@ -66,7 +70,7 @@ for (const [id, from] of [
   test(`the review of ${id} names nobody, from ${from}`, async ({ page }, info) => {
     test.slow();
     const plan = assignmentOf(must(meetingNamed(id), 'a plan'));
-    const pile = await workshopPile(plan, PARTICIPANTS.slice(0, 6));
+    const pile = await workshopHandIns(plan, PARTICIPANTS.slice(0, 6));
     const single = info.outputPath('loom.html');
     const site = ['src/scripts/run-entry.mjs', 'src/cli/loom.ts', 'site', '--single', single];
     if (from !== 'a server') execFileSync(process.execPath, site);

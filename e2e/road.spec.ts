@@ -1,7 +1,7 @@
 // Tests the road (the course map), its progress marks, and its pages for teachers and operators.
 
 import { openStopped } from './support/live-page.ts';
-import { itemRow, openCourse, openDoor, openItem } from './support/road.ts';
+import { itemRow, openCourse, openAudiencePage, openItem } from './support/road.ts';
 import { axeFindings, smallTexts } from './support/screen-page.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { playUntil } from './support/lesson.ts';
@@ -46,9 +46,9 @@ test('the road fits its window with few controls, and its folds and doors have a
   await expect(page).toHaveTitle('Must a reader stop at this lock? · Loom');
   await button(page, 'Course').click();
   await expect(page).toHaveURL(/\?course=transactions&/);
-  await openDoor(page, 'operators');
+  await openAudiencePage(page, 'operators');
   await expect(page.locator('.road-item')).toHaveCount(9);
-  await openDoor(page, 'teachers');
+  await openAudiencePage(page, 'teachers');
   expect(await axeFindings(page)).toEqual([]);
   await button(page, /^Gradebook/).click();
   await expect(page).toHaveTitle('Gradebook · Loom');

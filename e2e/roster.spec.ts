@@ -7,7 +7,7 @@ import { chooseWith } from './support/files.ts';
 import { takesShots } from './support/shots.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { fileOf } from './support/live-page.ts';
-import { look, axeFindingsNow } from './support/screen-page.ts';
+import { checkAndShoot, axeFindingsNow } from './support/screen-page.ts';
 
 const week = assignmentWith([{ rule: 'vote' }]);
 const ROSTER = [
@@ -37,7 +37,7 @@ test('the teacher chooses the columns for names and grades', async ({ page }) =>
   await expect(dialog).toContainText(
     'Loom guessed that the names are in “Crew”. Not counted as students: “Points”.',
   );
-  await look(page, 'roster');
+  await checkAndShoot(page, 'roster');
   for (const name of ['Crew', 'Hacker', 'Clan'])
     await dialog.getByRole('checkbox', { name }).press('Space');
   await expect(dialog.getByRole('listitem')).toHaveText(['Bo Kim', 'Cy Wu']);
@@ -51,7 +51,7 @@ test('the teacher chooses the columns for names and grades', async ({ page }) =>
   await expect(dialog).toContainText(
     /“Essay” gets 1 grade, with a maximum of 20\..*no work to grade: Cy Wu\./,
   );
-  await look(page, 'platform');
+  await checkAndShoot(page, 'platform');
   const download = page.waitForEvent('download');
   await button('Save').click();
   const saved = readFileSync(await (await download).path(), 'utf8');
@@ -67,7 +67,7 @@ test('the teacher chooses the columns for names and grades', async ({ page }) =>
   const replace = dialog.getByRole('checkbox', { name: 'Replace' });
   await replace.check();
   await expect(dialog).toContainText('Bo Kim gets 0 instead of 7.');
-  await look(page, 'replace');
+  await checkAndShoot(page, 'replace');
   await dialog.getByRole('combobox').selectOption('Quiz');
   await expect(replace).not.toBeChecked();
   await replace.check();
@@ -79,13 +79,13 @@ test('the teacher chooses the columns for names and grades', async ({ page }) =>
   const twice = '\nYes,Bo Kim,b@x.org,,'.repeat(2);
   await dialog.getByRole('textbox').fill(`Guest,Name (as shown),Email,Grade /8,Score${twice}`);
   await expect(dialog).toContainText('counted once: Bo Kim. 1 student:');
-  await look(page, 'repeated');
+  await checkAndShoot(page, 'repeated');
   await button('Keep the roster').click();
   await button('Save for my platform').click();
   await expect(dialog).toContainText('grades: “Grade /8”, “Score” and a new column.');
   await expect(dialog.getByRole('combobox')).toHaveValue('');
   await expect(button('Save')).toBeDisabled();
-  await look(page, 'doubt');
+  await checkAndShoot(page, 'doubt');
   await dialog.getByRole('combobox').selectOption('Grade /8');
   await expect(dialog).toContainText('gets 1 grade, with a maximum of 8.');
 });
@@ -94,7 +94,7 @@ test('the teacher makes a table of a list', async ({ page }) => {
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('textbox').fill('Goes by,Clan\nBo,Kim\nCy,Wu');
   await expect(dialog).toContainText('Loom guessed that each line is one name.');
-  await look(page, 'list');
+  await checkAndShoot(page, 'list');
   await dialog.getByRole('checkbox', { name: 'The first row has headings' }).check();
   await page.getByRole('button', { name: 'Keep the roster' }).click();
   await page.reload();

@@ -6,10 +6,10 @@ import { termsOf } from '../src/projections/topics/wording/terms.ts';
 import { showView } from './support/bench.ts';
 import { frames, openLoom, openStopped, run } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
-import { backToCluster, openCourse, openDoor } from './support/road.ts';
+import { backToCluster, openCourse, openAudiencePage } from './support/road.ts';
 
 /** Waits until this many steps have played and time is stopped. */
-const standing = (page: Page, steps: number) =>
+const waitForStep = (page: Page, steps: number) =>
   expect(page.locator('.lesson[data-phase="standing"]')).toHaveAttribute('data-step', `${steps}`, {
     timeout: 60_000,
   });
@@ -48,11 +48,11 @@ test('the visitor’s cluster is as it was when the scene is closed', async ({ p
     .getByRole('button', { name: /^How do three stores agree/ })
     .first()
     .click();
-  await standing(page, 1);
+  await waitForStep(page, 1);
   expect(await hash(page)).not.toBe(before[0]);
   await asFastAsItGoes(page);
   await next(page).click();
-  await standing(page, 2);
+  await waitForStep(page, 2);
   await closeLesson(page);
   expect(
     await page.evaluate(async () => [await window.lab.hash(), await window.lab.export()]),
@@ -66,19 +66,19 @@ test('the visitor’s cluster is as it was when the scene is closed', async ({ p
 
 test('Back is the earlier moment exactly, and a remote turns the pages', async ({ page }) => {
   await openLesson(page, 'elect', 3);
-  await standing(page, 3);
+  await waitForStep(page, 3);
   await asFastAsItGoes(page);
   const third = await hash(page);
   await page.keyboard.press('PageDown');
-  await standing(page, 4);
+  await waitForStep(page, 4);
   const fourth = await hash(page);
   await page.keyboard.press('ArrowRight');
-  await standing(page, 5);
+  await waitForStep(page, 5);
   await page.keyboard.press('ArrowLeft');
-  await standing(page, 4);
+  await waitForStep(page, 4);
   expect(await hash(page)).toBe(fourth);
   await page.keyboard.press('PageUp');
-  await standing(page, 3);
+  await waitForStep(page, 3);
   expect(await hash(page)).toBe(third);
 });
 
@@ -88,7 +88,7 @@ test('one button switches between the figure and the cluster, and keeps an open 
   const toggle = (name: string) => page.locator('.learn-parts').getByRole('button', { name });
   const candidate = page.locator('.replica-card').filter({ hasText: /candidate/ });
   await openLesson(page, 'elect', 3);
-  await standing(page, 3);
+  await waitForStep(page, 3);
   await asFastAsItGoes(page);
   const third = await hash(page);
   await toggle('Cluster').click();
@@ -107,25 +107,25 @@ test('one button switches between the figure and the cluster, and keeps an open 
 
 test('what is pressed while a step runs is haste, and changes nothing of it', async ({ page }) => {
   await openLesson(page, 'split-vote');
-  await standing(page, 1);
+  await waitForStep(page, 1);
   await next(page).click();
   const hurry = page.getByRole('button', { name: 'Speed up' });
   const place = await page.getByRole('button', { name: 'Next', exact: true }).boundingBox();
   const { y, height } = (await hurry.boundingBox())!;
   await hurry.click();
-  await standing(page, 2);
+  await waitForStep(page, 2);
   // Next has not moved, and a late click on Speed up cannot reach it.
   expect(await next(page).boundingBox()).toEqual(place);
   expect(y + height).toBeLessThanOrEqual(place!.y);
   const hurried = await hash(page);
   await openLesson(page, 'split-vote', 2);
-  await standing(page, 2);
+  await waitForStep(page, 2);
   expect(await hash(page)).toBe(hurried);
 });
 
 test('who touches the cluster is told, and can go back to the step', async ({ page }) => {
   await openLesson(page, 'lose-the-leader', 2);
-  await standing(page, 2);
+  await waitForStep(page, 2);
   const before = await hash(page);
   await page.getByRole('button', { name: /^S2, follower/ }).click();
   await page.getByRole('toolbar', { name: 'Actions for S2' }).waitFor();
@@ -136,19 +136,19 @@ test('who touches the cluster is told, and can go back to the step', async ({ pa
   await expect(page.getByRole('button', { name: 'Back to the lesson' })).toBeVisible();
   await page.getByRole('button', { name: /^S2, down/ }).press('PageDown');
   await expect(page.locator('.lesson')).not.toContainText('You are exploring');
-  await standing(page, 2);
+  await waitForStep(page, 2);
   expect(await hash(page)).toBe(before);
 
   // A command that bypasses the page is detected at the next step.
   await run(page, 'kill s3');
   await next(page).click();
   await page.getByRole('button', { name: 'Back to the lesson' }).click();
-  await standing(page, 2);
+  await waitForStep(page, 2);
 });
 
 test('in a scene the console opens, time may pass, and no Next is lost', async ({ page }) => {
   await openLesson(page, 'split-vote');
-  await standing(page, 1);
+  await waitForStep(page, 1);
   await page.getByRole('button', { name: 'Workbench' }).click();
   await expect(page.locator('.bench')).toBeVisible();
   await showView(page, 'Cluster');
@@ -180,12 +180,12 @@ test('in a scene the console opens, time may pass, and no Next is lost', async (
   await expect.poll(() => page.evaluate(() => window.lab.now())).toBeGreaterThan(before);
   await expect(page.locator('.lesson')).not.toContainText('You are exploring');
   await page.keyboard.press('PageDown');
-  await standing(page, 2);
+  await waitForStep(page, 2);
   const second = await hash(page);
   await page.keyboard.press('PageUp');
-  await standing(page, 1);
+  await waitForStep(page, 1);
   await page.keyboard.press('PageDown');
-  await standing(page, 2);
+  await waitForStep(page, 2);
   expect(await hash(page)).toBe(second);
   // Press Next the moment it appears, after a slow step.
   await page.evaluate(() => window.lab.run('speed 20ms'));
@@ -223,7 +223,7 @@ script:
 `;
 
 async function chooseFile(page: Page, text: string): Promise<void> {
-  await openDoor(page, 'teachers');
+  await openAudiencePage(page, 'teachers');
   const chosen = page.waitForEvent('filechooser');
   await page.getByRole('button', { name: 'Open a lesson from a file' }).click();
   await (
@@ -246,7 +246,7 @@ test('a scene from a file: a damaged one changes nothing and says where', async 
   await backToCluster(page, 'bench');
 
   await chooseFile(page, OWN);
-  await standing(page, 1);
+  await waitForStep(page, 1);
   await expect(notice).toHaveCount(0);
   await expect(page.locator('.lesson-say')).toHaveText(/^S\d leads\.$/);
   await asFastAsItGoes(page);
@@ -255,7 +255,7 @@ test('a scene from a file: a damaged one changes nothing and says where', async 
     "Step never failed: until is leader('r1') == null. This did not happen within 1.0",
   );
   await page.getByRole('button', { name: 'Back', exact: true }).click();
-  await standing(page, 1);
+  await waitForStep(page, 1);
 });
 
 /** An untrusted scene with one step. */
@@ -295,7 +295,7 @@ test('a scene made to freeze the page ends with a sentence, or is closed while i
   await expect(page.locator('.lesson-words')).toHaveText('The lesson’s cluster is starting.');
   await frames(page, 30);
   await chooseFile(page, OWN);
-  await standing(page, 1);
+  await waitForStep(page, 1);
 });
 
 test('a link to a scene that does not exist says which there are', async ({ page }) => {
@@ -307,7 +307,7 @@ test('a link to a scene that does not exist says which there are', async ({ page
 
 test('it can be heard, and nothing is too small or too wide', async ({ page }) => {
   await openLesson(page, 'elect', 5);
-  await standing(page, 5);
+  await waitForStep(page, 5);
   await expect(page.getByRole('region', { name: /^Lesson: / }).getByRole('status')).toContainText(
     'more than half: a majority',
   );
@@ -316,7 +316,7 @@ test('it can be heard, and nothing is too small or too wide', async ({ page }) =
   expect(await scrolls(page)).toBe(false);
   expect(await unexplained(page)).toEqual([]);
   await page.goto('/?scene=first-split&step=5');
-  await standing(page, 5);
+  await waitForStep(page, 5);
   await expect(page.locator('.row-size strong')).toHaveText(['16 keys', '14 keys']);
   await expect(page.getByText(/outdated map|in its map/)).toHaveCount(0);
   expect(await smallTexts(page)).toEqual([]);
@@ -345,12 +345,12 @@ test.describe('on a phone', () => {
 
   test('by touch, without scrolling', async ({ page }) => {
     await openLesson(page, 'elect');
-    await standing(page, 1);
+    await waitForStep(page, 1);
     await asFastAsItGoes(page);
     for (const answer of await page.locator('.answer, .big-button').all())
       expect((await answer.boundingBox())?.height).toBeGreaterThanOrEqual(43.5);
     await next(page).tap();
-    await standing(page, 2);
+    await waitForStep(page, 2);
     expect(await scrolls(page)).toBe(false);
     expect(await smallTexts(page)).toEqual([]);
     await closeLesson(page);

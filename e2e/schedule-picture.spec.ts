@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { classContent } from '../src/grading/class-file.ts';
 import { settled } from './support/settled.ts';
-import { written } from './support/single-file.ts';
+import { writeClassFile } from './support/single-file.ts';
 import { expect, freshTest as test, type Page } from './support/test.ts';
 
 const field = (page: Page) => page.getByLabel('As a textbook writes it');
@@ -52,7 +52,7 @@ test('the single file runs a typed schedule, keeps it over a reload, and saves i
   const troubles: string[] = [];
   page.on('pageerror', ({ message }) => troubles.push(message));
   page.on('console', (message) => message.type() === 'error' && troubles.push(message.text()));
-  const file = await written(info.outputDir, 'loom.html', classContent(null, []));
+  const file = await writeClassFile(info.outputDir, 'loom.html', classContent(null, []));
   await open(page, `${file}?storage=memory&host=one&schedule=lost-update`);
   // One of the workers is the conductor of the user's own cluster.
   expect(page.workers().length).toBeGreaterThan(1);

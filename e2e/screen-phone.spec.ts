@@ -9,11 +9,11 @@ import {
   sidePanel,
   noticeBar,
   story,
-  thingBar,
+  entityToolbar,
 } from './support/bench.ts';
 import { fingerOn, promptOf, square } from './support/gestures.ts';
 import { openStopped, run } from './support/live-page.ts';
-import { axeFindings, scrolls, smallTexts, textsInTheWay } from './support/screen-page.ts';
+import { axeFindings, scrolls, smallTexts, overlappingTexts } from './support/screen-page.ts';
 import { shoot, shootThemes } from './support/shots.ts';
 import { openCourse } from './support/road.ts';
 
@@ -44,12 +44,12 @@ test('a finger kills, writes, asks why and repairs, and everything is large enou
   await run(page, 'wait 3s');
   expect(await scrolls(page)).toBe(false);
   await expect.poll(() => smallTexts(page)).toEqual([]);
-  expect(await textsInTheWay(page)).toEqual([]);
+  expect(await overlappingTexts(page)).toEqual([]);
 
   // The first tap only says what it would cost.
   const down = page.getByRole('button', { name: /^S\d, down/ });
   await page.getByRole('button', { name: /^S\d, leader/ }).tap();
-  const kill = thingBar(page).getByRole('button', { name: 'Kill' });
+  const kill = entityToolbar(page).getByRole('button', { name: 'Kill' });
   await kill.tap();
   await expect(page.getByText(/^If you kill S\d/)).toBeVisible();
   await expect(down).toBeHidden();
@@ -125,7 +125,7 @@ test('a long press opens a menu, a square cuts a link, and the count of faults h
 
   await fromPanels(page, 'Links');
   await square(page, 's2>s3').tap();
-  await thingBar(page).getByRole('button', { name: 'Cut', exact: true }).tap();
+  await entityToolbar(page).getByRole('button', { name: 'Cut', exact: true }).tap();
   await expect(page.getByRole('gridcell', { name: 'S2 to S3, cut' })).toBeVisible();
   const faults = page.getByRole('button', { name: '2 faults' });
   await faults.tap();

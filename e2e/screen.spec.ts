@@ -13,7 +13,7 @@ import {
 } from './support/bench.ts';
 import { answers, press, type } from './support/gestures.ts';
 import { frames, openLoom, openStopped, reload } from './support/live-page.ts';
-import { scrolls, smallTexts, textsInTheWay } from './support/screen-page.ts';
+import { scrolls, smallTexts, overlappingTexts } from './support/screen-page.ts';
 import { settled } from './support/settled.ts';
 
 const until = (page: Page, expression: string, within = '20s') =>
@@ -102,7 +102,7 @@ test('a message that is under way can still be lost: its link is cut, and it nev
 
   await page.evaluate(() => window.lab.run('wait 2s'));
   const { sent } = flight;
-  const fates = await page.evaluate(async (id) => {
+  const outcomes = await page.evaluate(async (id) => {
     const { records } = await window.lab.events(0);
     return records
       .filter(
@@ -110,7 +110,7 @@ test('a message that is under way can still be lost: its link is cut, and it nev
       )
       .map(({ event }) => event.type);
   }, sent);
-  expect(fates).toEqual(['network/lost']);
+  expect(outcomes).toEqual(['network/lost']);
   await expect(mark).toBeHidden();
 });
 
@@ -129,7 +129,7 @@ test('a new cluster of five stores fits with its logs, and the old one can be op
   await fromPanels(page, 'Logs');
   await expect(page.locator('[data-log]')).toHaveCount(5);
   expect(await scrolls(page)).toBe(false);
-  expect(await textsInTheWay(page)).toEqual([]);
+  expect(await overlappingTexts(page)).toEqual([]);
 
   await fromClusterMenu(page, 'All clusters');
   const list = page.getByRole('dialog', { name: 'Clusters in this browser' });

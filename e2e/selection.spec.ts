@@ -8,9 +8,9 @@ import {
   selection,
   sidePanel,
   story,
-  thingBar,
+  entityToolbar,
 } from './support/bench.ts';
-import { messageInList, press, rowOf, square } from './support/gestures.ts';
+import { messageInList, press, messageRowOf, square } from './support/gestures.ts';
 import { openStopped, reload, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { settled } from './support/settled.ts';
@@ -49,7 +49,7 @@ async function expectWhole(page: Page, kind: string, title: string | RegExp): Pr
         const facts = [...body.querySelectorAll(selector)].slice(0, 3);
         const edge = body.getBoundingClientRect().bottom;
         const below = [
-          ...body.querySelectorAll('form, .thing-tools, .selection-links'),
+          ...body.querySelectorAll('form, .entity-tools, .selection-links'),
           ...facts,
         ].filter((part) => part.getBoundingClientRect().bottom > edge);
         return {
@@ -96,7 +96,7 @@ test('the first facts of every kind of selection are whole on a laptop', async (
   await expectWhole(page, 'client', 'Client c1');
   await button(page, /^move/).click();
   await expectWhole(page, 'operation', /^Operation/);
-  await rowOf(page, await messageInList(page)).click();
+  await messageRowOf(page, await messageInList(page)).click();
   await sidePanel(page).getByRole('button', { name: 'Details' }).click();
   await expectWhole(page, 'message', /^Heartbeat/);
 });
@@ -179,7 +179,7 @@ test('on a phone, the sheet waits for a double tap, and closes after an action',
   await shootThemes(page, 'selection-phone');
   await button(page, 'Kill').click();
   await expect(selection(page).getByText('Tap again to confirm.')).toBeInViewport();
-  await thingBar(page).getByRole('button', { name: 'Tap again: Kill' }).click();
+  await entityToolbar(page).getByRole('button', { name: 'Tap again: Kill' }).click();
   await expect(selection(page)).toBeHidden();
   await expect(page.getByText('You killed S2').first()).toBeVisible();
 

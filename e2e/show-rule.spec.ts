@@ -22,9 +22,9 @@ async function runAll(page: Page, ...lines: string[]): Promise<void> {
 }
 
 /** Clicks the entity, then its Why, then Show the rule. */
-async function expectCode(thing: Locator, code: RegExp, around?: Locator): Promise<void> {
-  const page = thing.page();
-  for (const target of [thing, button(around ?? page, 'Why?'), button(page, 'Show the rule')]) {
+async function expectCode(entity: Locator, code: RegExp, around?: Locator): Promise<void> {
+  const page = entity.page();
+  for (const target of [entity, button(around ?? page, 'Why?'), button(page, 'Show the rule')]) {
     await target.click();
     await settled(page);
   }

@@ -9,10 +9,10 @@ import { examplesOf } from '../src/testing/manual.ts';
 import { chooseWith } from './support/files.ts';
 import { expectPictureInHelp } from './support/help.ts';
 import { playUntil } from './support/lesson.ts';
-import { openDoor } from './support/road.ts';
+import { openAudiencePage } from './support/road.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';
-import { tourOfSingleFile, written } from './support/single-file.ts';
+import { tourOfSingleFile, writeClassFile } from './support/single-file.ts';
 import { expect, freshTest as test, type Page } from './support/test.ts';
 
 test.use({ fewerFrames: true, storageState: { cookies: [], origins: [] } });
@@ -20,14 +20,14 @@ test.use({ fewerFrames: true, storageState: { cookies: [], origins: [] } });
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 
 /** Collects the page's errors, policy violations, and requests for anything outside its file. */
-function troublesOf(page: Page): string[] {
-  const troubles: string[] = [];
-  page.on('pageerror', ({ message }) => troubles.push(message));
-  page.on('console', (message) => message.type() === 'error' && troubles.push(message.text()));
+function problemsOf(page: Page): string[] {
+  const problems: string[] = [];
+  page.on('pageerror', ({ message }) => problems.push(message));
+  page.on('console', (message) => message.type() === 'error' && problems.push(message.text()));
   page.on('request', (request) => {
-    if (!/^(blob:|data:|file:.*\.html)/.test(request.url())) troubles.push(request.url());
+    if (!/^(blob:|data:|file:.*\.html)/.test(request.url())) problems.push(request.url());
   });
-  return troubles;
+  return problems;
 }
 
 async function saved(page: Page, name: string): Promise<string> {
@@ -41,17 +41,17 @@ async function saved(page: Page, name: string): Promise<string> {
 
 test('a student’s tour, on real workers and without a network', async ({ page, context }, info) => {
   await context.setOffline(true);
-  const troubles = troublesOf(page);
+  const problems = problemsOf(page);
   let workers = 0;
   page.on('worker', () => (workers += 1));
   await tourOfSingleFile(page, info.outputDir, '?seed=7');
   await expectPictureInHelp(page);
-  expect(troubles).toEqual([]);
+  expect(problems).toEqual([]);
   expect(workers).toBeGreaterThan(5);
 });
 
 test('only a file that cannot be read is called damaged', async ({ page }, { outputDir }) => {
-  const address = await written(outputDir, 'loom.html', classContent(null, []));
+  const address = await writeClassFile(outputDir, 'loom.html', classContent(null, []));
   const html = readFileSync(new URL(address), 'utf8');
   const advice = page.locator('.late');
   writeFileSync(new URL(address), html.slice(0, html.length / 2));
@@ -79,7 +79,7 @@ test('a teacher saves a file with a lesson, and that file saves all the others',
   const title = '</script><!-- "$& <b>';
   const yaml = lesson?.code.replace(/^title: .*/m, () => `title: '${title}'`) ?? '';
   await page.goto('/?host=one&storage=memory');
-  await openDoor(page, 'teachers');
+  await openAudiencePage(page, 'teachers');
   await chooseWith(page, button(page, 'Open a lesson from a file'), {
     name: 'mine.yaml',
     mimeType: 'text/plain',
@@ -95,7 +95,7 @@ test('a teacher saves a file with a lesson, and that file saves all the others',
   const file = pathToFileURL(await saved(page, 'Save the file')).href;
 
   await page.goto('about:blank');
-  const troubles = troublesOf(page);
+  const problems = problemsOf(page);
   await page.goto(file);
   await expect(page).toHaveTitle(`${title} · Loom`);
   const stored = await page.evaluate(() => JSON.stringify(localStorage));
@@ -153,7 +153,7 @@ test('a teacher saves a file with a lesson, and that file saves all the others',
     await page.goto(`${pathToFileURL(week).href}?teachers=gradebook`);
     await expect(asksForRoster).toBeVisible();
   });
-  expect(troubles).toEqual([]);
+  expect(problems).toEqual([]);
 });
 
 test('a class file leads through a block, and not to the teachers’ pages', async ({
@@ -163,7 +163,7 @@ test('a class file leads through a block, and not to the teachers’ pages', asy
     [{ lesson: 'split-vote' }, { challenge: 'two-leaders' }, { challenge: 'keep-up', block: 2 }],
     { revision: 2, predictions: 'made' },
   );
-  const file = await written(info.outputDir, 'class.html', classContent(workshop, []));
+  const file = await writeClassFile(info.outputDir, 'class.html', classContent(workshop, []));
   const title = page.locator('.learn-title');
   await page.goto(`${file}?host=one&storage=memory`);
   await page.getByLabel('Your name').fill('Ann');

@@ -79,11 +79,11 @@ const expectSlide = (page: Page, number: number) =>
   expect(slide(page)).toHaveAttribute('id', `slide-${number}`);
 
 /** Presses the key once for each expected text, or just once. Every press must end on this slide. */
-async function press(page: Page, key: string, number: number, sayings: RegExp[] = []) {
-  for (const saying of sayings.length === 0 ? [null] : sayings) {
+async function press(page: Page, key: string, number: number, texts: RegExp[] = []) {
+  for (const expected of texts.length === 0 ? [null] : texts) {
     await page.keyboard.press(key);
     await expectSlide(page, number);
-    if (saying !== null) await expect(words(page)).toHaveText(saying);
+    if (expected !== null) await expect(words(page)).toHaveText(expected);
   }
 }
 

@@ -5,7 +5,7 @@ import { openStopped } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
 import { shoot, shootThemes } from './support/shots.ts';
 import { expect, test } from './support/test.ts';
-import { fromShareMenu, nodeOf, showView, sidePanel, thingBar } from './support/bench.ts';
+import { fromShareMenu, nodeOf, showView, sidePanel, entityToolbar } from './support/bench.ts';
 
 test('Messages shows what had to happen first @ci', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
@@ -86,7 +86,7 @@ test('Messages shows what had to happen first @ci', async ({ page }) => {
   await page.keyboard.press('Escape');
 
   await nodeOf(page, 's3').click();
-  await expect(thingBar(page).getByRole('button', { name: 'Restart' })).toBeVisible();
+  await expect(entityToolbar(page).getByRole('button', { name: 'Restart' })).toBeVisible();
   await page.keyboard.press('Escape');
 
   await expect(item(/leads term 7/)).toHaveCount(1);

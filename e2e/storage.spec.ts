@@ -12,7 +12,7 @@ import {
   waitForPhase,
   SMALL_WINDOW,
 } from './support/live-page.ts';
-import { inNode } from './support/recordings.ts';
+import { replayInNode } from './support/recordings.ts';
 
 test.use(SMALL_WINDOW);
 
@@ -146,7 +146,7 @@ test('a history that cannot be run again is left behind, and every write stays',
   await page.evaluate(() => window.lab.stop());
   expect(await complete(page, 'get bob')).toMatchObject({ result: { value: '1' } });
   const exported = JSON.parse(await page.evaluate(() => window.lab.export())) as Recording;
-  expect((await inNode(exported)).hash).toBe(await page.evaluate(() => window.lab.hash()));
+  expect((await replayInNode(exported)).hash).toBe(await page.evaluate(() => window.lab.hash()));
 
   for (const store of ['s1', 's2'])
     await tamper(page, `loom/${id}/2/${store}`, { store: 'meta', key: 'strange', value: 1 });

@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { expect, freshTest as test } from './support/test.ts';
 import { examplesOf } from '../src/testing/manual.ts';
 import { openLoom } from './support/live-page.ts';
-import { openDoor } from './support/road.ts';
+import { openAudiencePage } from './support/road.ts';
 
 test.use({ fewerFrames: true });
 
@@ -20,10 +20,10 @@ test('a second tab reaches the lessons, and its class links warn of localhost', 
   await second.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'clipboard'));
   await second.goto('/?host=one&scene=who-can-win');
   await second.getByText('Step 1 of').waitFor();
-  await openDoor(second, 'teachers');
+  await openAudiencePage(second, 'teachers');
   await expect(second.getByRole('button', { name: /^Class links/ })).toBeVisible();
   await openLoom(second, '?host=one', 'elsewhere');
-  await openDoor(second, 'teachers');
+  await openAudiencePage(second, 'teachers');
   await second.getByRole('button', { name: /^Class links/ }).click();
   await expect(second.getByText('opens only on this computer')).toBeVisible();
   await second.getByLabel('Address that others use').fill('https://example.org/loom');
@@ -38,7 +38,7 @@ test('two tabs that each store a lesson and finish it keep both', async ({ page,
   // Both tabs have read the storage before either writes to it.
   for (const [, tab] of tabs) {
     await openLoom(tab, '?host=one&storage=memory');
-    await openDoor(tab, 'teachers');
+    await openAudiencePage(tab, 'teachers');
     await tab.getByRole('button', { name: 'Open a lesson from a file' }).waitFor();
   }
   for (const [id, tab] of tabs) {
@@ -57,7 +57,7 @@ test('two tabs that each store a lesson and finish it keep both', async ({ page,
     await tab.waitForFunction((own) => localStorage.getItem('loom.progress')?.includes(own), id);
   }
   await openLoom(page, '?host=one&storage=memory');
-  await openDoor(page, 'teachers');
+  await openAudiencePage(page, 'teachers');
   await expect.soft(page.getByText(/^From the \w+ tab$/)).toHaveCount(2);
   const progress = await page.evaluate(() => localStorage.getItem('loom.progress'));
   expect(JSON.parse(progress ?? '')).toMatchObject({

@@ -4,7 +4,7 @@ import { expect, test } from './support/test.ts';
 import { twoLeaders } from '../src/lessons/challenges/two-leaders.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { fromShareMenu } from './support/bench.ts';
-import { openDoor } from './support/road.ts';
+import { openAudiencePage } from './support/road.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -75,7 +75,7 @@ test('a class link opens at its question; a lesson of one’s own is kept, and o
   await expect(page.locator('.teacher-note')).toContainText('Vote by raising hands.');
   await expect(page.getByText(/^Step \d+ of/)).toBeVisible();
   await expect(page.getByText('Time is paused until you answer.')).toBeVisible();
-  await openDoor(page, 'teachers');
+  await openAudiencePage(page, 'teachers');
   await page.getByRole('button', { name: /^Class links/ }).click();
   await page.getByRole('combobox', { name: /^Lesson/ }).selectOption('elect');
   await expect(page.getByLabel('Begins')).toContainText('question 2: How many more votes does S1 ');
@@ -218,7 +218,7 @@ test('a copy of a built-in lesson is changed and saved, and the earlier draft st
     await page.keyboard.type(words);
   };
   await page.goto(`/${fast}`);
-  await openDoor(page, 'teachers');
+  await openAudiencePage(page, 'teachers');
   await page.keyboard.press('/');
   await page.getByRole('dialog').getByRole('combobox').fill('edit lesson');
   await page.getByRole('option', { name: /^Write a lesson/ }).click();

@@ -1,6 +1,13 @@
 // Why and the trace behind it: what they show, and what opening and closing them do to time and to the address.
 
-import { clusterCrumb, fromBar, fromPanels, nodeOf, noticeBar, thingBar } from './support/bench.ts';
+import {
+  clusterCrumb,
+  fromBar,
+  fromPanels,
+  nodeOf,
+  noticeBar,
+  entityToolbar,
+} from './support/bench.ts';
 import { answers, palette, type } from './support/gestures.ts';
 import { complete, openStopped, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
@@ -173,7 +180,7 @@ test('Why pauses time and clears the selection, and every way of closing it lets
       await page.keyboard.press('y');
     }
     await expect(why(page).getByRole('heading')).toHaveText(/^Why is S2 /);
-    await expect(thingBar(page)).toBeHidden();
+    await expect(entityToolbar(page)).toBeHidden();
     if (i === 0) await survivesAnotherLanguage(page);
     expect(await isPlaying(page)).toBe(false);
     await close();

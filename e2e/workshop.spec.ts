@@ -5,16 +5,16 @@ import { decodeQR } from 'qr/decode.js';
 import { assignmentFragment } from '../src/grading/assignment-link.ts';
 import type { Assignment } from '../src/grading/assignment.ts';
 import { classContent } from '../src/grading/class-file.ts';
-import { emptySheet } from '../src/grading/sheet.ts';
+import { emptySheet } from '../src/grading/score-sheet.ts';
 import { writeWork } from '../src/grading/work.ts';
 import { meetingNamed, MEETINGS } from '../src/lessons/plans.ts';
 import { ITEMS } from '../src/lessons/road.ts';
 import { assignmentOf, scheduleOf } from '../src/lessons/schedule.ts';
 import { taskAt } from '../src/lessons/tasks.ts';
-import { root } from '../src/scripts/house.mjs';
+import { root } from '../src/scripts/project.mjs';
 import { axeFindings } from './support/screen-page.ts';
 import { settled } from './support/settled.ts';
-import { written } from './support/single-file.ts';
+import { writeClassFile } from './support/single-file.ts';
 import { expect, freshTest as test, type Locator, type Page } from './support/test.ts';
 
 test.use({ storageState: { cookies: [], origins: [] }, viewport: { width: 1280, height: 720 } });
@@ -27,7 +27,7 @@ const button = (page: Page | Locator, name: string | RegExp): Locator =>
   page.getByRole('button', { name });
 
 const fileWith = (assignment: Assignment | null): Promise<string> =>
-  written(test.info().outputPath(), 'loom.html', classContent(assignment, []));
+  writeClassFile(test.info().outputPath(), 'loom.html', classContent(assignment, []));
 
 /** In this hand-in, each question has its first option as the answer. */
 function handIn(assignment: Assignment): Buffer {

@@ -6,7 +6,7 @@ import { axeFindings } from './support/screen-page.ts';
 import { settled } from './support/settled.ts';
 import { shootThemes } from './support/shots.ts';
 import { expect, test, type Page } from './support/test.ts';
-import { openCourse, openDoor, openItem } from './support/road.ts';
+import { openCourse, openAudiencePage, openItem } from './support/road.ts';
 
 const CHEAP = '?seed=7&host=one&storage=memory';
 
@@ -182,7 +182,7 @@ test('a teacher’s exercise opens from a file, and its link works in another br
 }) => {
   await openStopped(page, `${CHEAP}&rule=own-term`);
   await expect(page.getByText('There is no exercise')).toBeVisible();
-  await openDoor(page, 'teachers');
+  await openAudiencePage(page, 'teachers');
   const choose = async (text: string): Promise<void> => {
     const chooser = page.waitForEvent('filechooser');
     await button(page, 'Open a lesson from a file').click();

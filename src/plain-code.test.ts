@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseAst, Visitor, type ESTree } from 'vite';
 import { expect, test } from 'vitest';
-import { root } from './scripts/house.mjs';
+import { root } from './scripts/project.mjs';
 import { filesUnder } from './scripts/listing.mjs';
 
 /** Parsing is slow, so only files with one of these shapes are parsed. */

@@ -9,7 +9,7 @@ import { filesUnder } from './scripts/listing.mjs';
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 
 /** The layers from the bottom up, each with the layers and packages that it may import. */
-const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
+const LAYERS: Record<string, { below: string[]; packages: string[] }> = {
   base: { below: [], packages: ['sorted-btree'] },
   tikv: { below: ['base'], packages: [] },
   sim: { below: ['tikv', 'base'], packages: [] },
@@ -155,7 +155,7 @@ const FOR_TESTS: Record<string, string[]> = {
   'src/grading/': ['lessons'],
 };
 
-const OUTSIDE_THE_FLOORS = /^src\/(testing\/|manual\/|cli\/|package\/|scripts\/|[^/]*$)/;
+const OUTSIDE_THE_LAYERS = /^src\/(testing\/|manual\/|cli\/|package\/|scripts\/|[^/]*$)/;
 const isTest = (path: string) => /\.test\.tsx?$/.test(path);
 const isCode = (path: string) => /\.(tsx?|mjs|css)$/.test(path);
 const isTestData = (path: string) => /(^|\/)(testdata|screenshots)(\/|$)/.test(path);
@@ -186,24 +186,24 @@ function importsOf(source: string): string[] {
 
 /** Why `path` may not import `name`, or null if it may. */
 function importProblem(path: string, name: string): string | null {
-  if (OUTSIDE_THE_FLOORS.test(path)) return null;
-  const [, floor = '', chapter = ''] = path.split('/');
-  const allowed = FLOORS[floor];
-  if (!allowed) return `${path}: ${floor} is not a floor`;
+  if (OUTSIDE_THE_LAYERS.test(path)) return null;
+  const [, layer = '', chapter = ''] = path.split('/');
+  const allowed = LAYERS[layer];
+  if (!allowed) return `${path}: ${layer} is not a floor`;
   if (!name.startsWith('.'))
     return isTest(path) ? null : packageProblem(path, allowed.packages, name);
   const target = posix.join(posix.dirname(path), name);
   const [, targetFloor = '', targetChapter = ''] = target.split('/');
   if (isForTest(path, targetFloor)) return null;
   if (isTest(path) && target === 'src/scripts/listing.mjs') return null;
-  if (floor === 'ui' && /^src\/manual\/[^/]+\.md(\?raw)?$/.test(target)) return null;
-  const order = FOLDERS[floor];
-  if (order && targetFloor === floor) return orderProblem(path, order, chapter, targetChapter);
-  if (targetFloor === floor)
-    return floor === 'tikv' ? chapterProblem(path, chapter, targetChapter) : null;
+  if (layer === 'ui' && /^src\/manual\/[^/]+\.md(\?raw)?$/.test(target)) return null;
+  const order = FOLDERS[layer];
+  if (order && targetFloor === layer) return orderProblem(path, order, chapter, targetChapter);
+  if (targetFloor === layer)
+    return layer === 'tikv' ? chapterProblem(path, chapter, targetChapter) : null;
   return allowed.below.includes(targetFloor)
     ? null
-    : `${path}: imports ${name}, but ${floor} may not use ${targetFloor}`;
+    : `${path}: imports ${name}, but ${layer} may not use ${targetFloor}`;
 }
 
 function packageProblem(path: string, allowed: string[], name: string): string | null {
@@ -213,10 +213,10 @@ function packageProblem(path: string, allowed: string[], name: string): string |
     : `${path}: imports the package ${name}, which this floor may not use`;
 }
 
-const isForTest = (path: string, floor: string): boolean =>
+const isForTest = (path: string, layer: string): boolean =>
   isTest(path) &&
   Object.entries(FOR_TESTS).some(
-    ([under, floors]) => path.startsWith(under) && floors.includes(floor),
+    ([under, floors]) => path.startsWith(under) && floors.includes(layer),
   );
 
 function orderProblem(
@@ -249,7 +249,7 @@ function chapterProblem(path: string, chapter: string, target: string): string |
 const folderOf = (path: string) => posix.dirname(path).replace('src/sim/commands', 'src/sim');
 
 /** Returns the first cycle in a graph, with its start repeated at the end, or an empty list if there is none. */
-function circleIn(uses: Map<string, Set<string>>): string[] {
+function findCycle(uses: Map<string, Set<string>>): string[] {
   const done = new Set<string>();
   const visit = (folder: string, way: string[]): string[] => {
     if (way.includes(folder)) return [...way.slice(way.indexOf(folder)), folder];
@@ -352,9 +352,9 @@ describe('the floors', () => {
         const to = folderOf(posix.join(posix.dirname(path), name));
         if (from !== to) uses.set(from, (uses.get(from) ?? new Set<string>()).add(to));
       }
-    expect(circleIn(uses)).toEqual([]);
+    expect(findCycle(uses)).toEqual([]);
     uses.set('src/base', new Set(['src/tikv']));
-    expect(circleIn(uses)).toEqual(['src/base', 'src/tikv', 'src/base']);
+    expect(findCycle(uses)).toEqual(['src/base', 'src/tikv', 'src/base']);
   });
 
   test('every form of import is recognized', () => {
@@ -435,7 +435,7 @@ describe('sizes', () => {
 describe('texts', () => {
   test('every floor has a README', () => {
     const floors = new Set(sources.flatMap((path) => /^src\/[^/]+(?=\/)/.exec(path) ?? []));
-    expect([...floors].filter((floor) => !sources.includes(`${floor}/README.md`))).toEqual([]);
+    expect([...floors].filter((layer) => !sources.includes(`${layer}/README.md`))).toEqual([]);
   });
 
   test('only floors have a README, and it lists no files', () => {

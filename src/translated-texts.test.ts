@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { builtInTexts } from './lessons/built-in-texts.ts';
-import { stretchesOf } from './scenes/scene-words.ts';
+import { textSpansOf } from './scenes/scene-words.ts';
 import { tableProblems } from './scripts/translation-check.mjs';
 import { languageCodes, readTranslations } from './scripts/translation-files.mjs';
 
@@ -11,7 +11,7 @@ const english = builtInTexts();
 /** A translation may reorder and repeat these, but not change them. */
 function slotsOf(text: string): string {
   const placeholders = text.match(/\{\{.*?\}\}/g) ?? [];
-  const marks = stretchesOf(text).flatMap(({ ref }) => ref ?? []);
+  const marks = textSpansOf(text).flatMap(({ ref }) => ref ?? []);
   return [...new Set([...placeholders, ...marks])].toSorted().join(' ');
 }
 

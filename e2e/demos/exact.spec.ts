@@ -2,7 +2,7 @@
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { Camera } from '../../src/cli/camera.ts';
-import { Progress } from '../../src/cli/progress.ts';
+import { TerminalProgress } from '../../src/cli/progress.ts';
 import { SCENES } from '../../src/lessons/catalogue.ts';
 import { Demo } from '../../src/package/demo.ts';
 import { STAGE_SIZE } from '../../src/package/stage.ts';
@@ -54,7 +54,7 @@ test('a film points, clicks, saves a still, and leaves out its setup', async ({
   baseURL,
 }, info) => {
   await page.setViewportSize(STAGE_SIZE);
-  const take = new Camera(STAGE_SIZE, new Progress({ isTTY: false, write: () => true }));
+  const take = new Camera(STAGE_SIZE, new TerminalProgress({ isTTY: false, write: () => true }));
   const demo = new Demo(page, baseURL!, 5, { take });
   await demo.open('?seed=7&present=0', { exact });
   await demo.unseen(async () => {

@@ -5,22 +5,22 @@
 import { expect, test, type Locator, type Page } from './test.ts';
 import type { LoomEvent } from '../../src/sim/record.ts';
 import { must } from '../../src/base/assert.ts';
-import { SAME_LINES, STAND } from '../../src/testing/fixtures/same-line.ts';
+import { SAME_LINES, START_CLUSTER } from '../../src/testing/fixtures/same-line.ts';
 import { fromPanels } from './bench.ts';
 import { commands, linesSince, messageInList } from './gestures.ts';
 import { openStopped, run } from './live-page.ts';
 import { shootThemes } from './shots.ts';
 
 /** Performs an action through the UI. An action on messages gets the id of a heartbeat in flight. */
-export type Act = (page: Page, message: string) => Promise<void>;
+export type PerformAction = (page: Page, message: string) => Promise<void>;
 
-export interface Ways {
-  readonly button?: Act;
-  readonly menu?: Act;
-  readonly key?: Act;
+export interface InputMethods {
+  readonly button?: PerformAction;
+  readonly menu?: PerformAction;
+  readonly key?: PerformAction;
 }
 
-export interface Action extends Ways {
+export interface TestedAction extends InputMethods {
   /** The name of the action's row in the shared table, or any name if `lines` lists what it records. */
   readonly name: string;
   readonly lines?: readonly string[];
@@ -35,22 +35,26 @@ export interface Action extends Ways {
 }
 
 /** Opens the shared table's cluster, paused and with a leader. These tests are not about threads or disks. */
-export async function openStand(page: Page): Promise<void> {
-  await openStopped(page, `?seed=${STAND.seed}&host=one&storage=memory`);
-  for (const line of STAND.lines) await run(page, line);
+export async function openTableCluster(page: Page): Promise<void> {
+  await openStopped(page, `?seed=${START_CLUSTER.seed}&host=one&storage=memory`);
+  for (const line of START_CLUSTER.lines) await run(page, line);
 }
 
 /** `one` uses a single input method per action, rotating through them. `others` uses all the remaining ones. */
-export type Share = 'one' | 'others';
+export type InputCoverage = 'one' | 'others';
 
-function waysOf(action: Action, turn: number, share: Share): (keyof Ways)[] {
+function waysOf(action: TestedAction, turn: number, share: InputCoverage): (keyof InputMethods)[] {
   const ways = (['button', 'menu', 'key'] as const).filter((way) => action[way] !== undefined);
   return ways.filter((_, i) => (i === turn % ways.length) === (share === 'one'));
 }
 
 /** Performs every action with the selected input methods, each time from the same instant. */
-export async function doEach(page: Page, actions: readonly Action[], share: Share): Promise<void> {
-  await openStand(page);
+export async function doEach(
+  page: Page,
+  actions: readonly TestedAction[],
+  share: InputCoverage,
+): Promise<void> {
+  await openTableCluster(page);
   if (actions.some(({ needsLinks }) => needsLinks)) await fromPanels(page, 'Links');
   const start = await page.evaluate(() => window.lab.export());
   for (const [turn, action] of actions.entries())
@@ -66,7 +70,12 @@ export async function doEach(page: Page, actions: readonly Action[], share: Shar
       });
 }
 
-async function does(page: Page, action: Action, act: Act, way: string): Promise<void> {
+async function does(
+  page: Page,
+  action: TestedAction,
+  act: PerformAction,
+  way: string,
+): Promise<void> {
   const row = SAME_LINES.find(({ name }) => name === action.name);
   const lines = action.lines ?? [must(row, action.name).recorded ?? must(row, action.name).line];
   const message = lines.some((line) => /MESSAGE|Msg/.test(line)) ? await messageInList(page) : '';

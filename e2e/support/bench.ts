@@ -18,7 +18,7 @@ export const selection = (page: Page): Locator =>
   page.getByRole('region', { name: 'Selection', exact: true });
 
 /** The selected entity's toolbar. */
-export const thingBar = (page: Page): Locator =>
+export const entityToolbar = (page: Page): Locator =>
   page.getByRole('toolbar', { name: /^Actions/ }).first();
 
 /** A store, a client or PD, in any view. */
@@ -103,21 +103,21 @@ export const clusterCrumb = (page: Page): Locator =>
   page.getByRole('main').getByRole('button', { name: 'Cluster', exact: true });
 
 /** Selects an entity and presses a button on its toolbar. */
-export async function fromBar(thing: Locator, name: string): Promise<void> {
-  await settled(thing.page());
-  await thing.click();
-  const button = thingBar(thing.page()).getByRole('button', { name, exact: true });
+export async function fromBar(entity: Locator, name: string): Promise<void> {
+  await settled(entity.page());
+  await entity.click();
+  const button = entityToolbar(entity.page()).getByRole('button', { name, exact: true });
   await button.click();
   // On a phone, the first tap on a harmful action only shows its cost.
-  const armed = thing.page().locator('[data-asks]');
-  if (isPhone(thing.page()) && (await armed.count()) > 0) await armed.click();
-  await settled(thing.page());
+  const armed = entity.page().locator('[data-asks]');
+  if (isPhone(entity.page()) && (await armed.count()) > 0) await armed.click();
+  await settled(entity.page());
 }
 
 /** Selects an entity and chooses an item under More. */
-export async function fromMore(thing: Locator, name: Name): Promise<void> {
-  await fromBar(thing, 'More');
-  await chooseEntry(thing.page(), name);
+export async function fromMore(entity: Locator, name: Name): Promise<void> {
+  await fromBar(entity, 'More');
+  await chooseEntry(entity.page(), name);
 }
 
 /** Runs an action that is in no menu. */

@@ -1,7 +1,7 @@
 // Serves “Who can be elected?” as a custom lesson with the `cards` picture, whose stores can be clicked as answers.
 
 import { whoCanWin } from '../../src/lessons/scenes/who-can-win.ts';
-import { stretchesOf } from '../../src/scenes/scene-words.ts';
+import { textSpansOf } from '../../src/scenes/scene-words.ts';
 import type { Page } from './test.ts';
 
 const OF_FIGURES: ReadonlySet<string> = new Set(['picture', 'show', 'try']);
@@ -10,7 +10,7 @@ function withoutFigures(field: string, value: unknown): unknown {
   if (OF_FIGURES.has(field)) return undefined;
   if (field === 'highlight') return (value as string[]).filter((ref) => ref.startsWith('store:'));
   if (field !== 'say' && field !== 'why') return value;
-  return stretchesOf(value as string)
+  return textSpansOf(value as string)
     .map(({ text }) => text)
     .join('');
 }

@@ -38,7 +38,7 @@ export async function messageInList(
   return (await row.getAttribute('data-message')) ?? '';
 }
 
-export const rowOf = (page: Page, message: string) =>
+export const messageRowOf = (page: Page, message: string) =>
   page.locator(`.message-row[data-message="${message}"]`);
 
 /** Presses keys while no field has the focus. */
@@ -68,7 +68,7 @@ export const lane = (page: Page, pair: string) => page.locator(`[data-link="${pa
 export const square = (page: Page, way: string) => page.locator(`.link-square[data-way="${way}"]`);
 
 /** Chooses an item from an entity's context menu. */
-export async function choose(
+export async function fromContextMenu(
   page: Page,
   target: ReturnType<Page['locator']>,
   entry: RegExp | string,

@@ -1,15 +1,19 @@
 // Detects layout problems by measuring the page. Playwright sends `layoutFaults` to the browser as text, so it may use
 // nothing from outside its own body.
 
-export type FaultKind = 'overlapping cards' | 'clipped text' | 'hidden control' | 'missing cluster';
+export type LayoutFaultKind =
+  | 'overlapping cards'
+  | 'clipped text'
+  | 'hidden control'
+  | 'missing cluster';
 
-export interface Fault {
-  readonly kind: FaultKind;
+export interface LayoutFault {
+  readonly kind: LayoutFaultKind;
   readonly what: string;
 }
 
 /** Lists the faults of whatever the page shows. */
-export function layoutFaults(): Fault[] {
+export function layoutFaults(): LayoutFault[] {
   type Rect = Pick<DOMRect, 'left' | 'top' | 'right' | 'bottom'>;
   const CARDS = `.region-box, .replica-card, .actor`;
   const CONTROLS = 'button, a[href], input, select, summary, [role=button], [role=slider]';
@@ -250,13 +254,13 @@ export function layoutFaults(): Fault[] {
     });
   }
 
-  const checks: Record<FaultKind, () => string[]> = {
+  const checks: Record<LayoutFaultKind, () => string[]> = {
     'overlapping cards': overlappingCards,
     'clipped text': clippedText,
     'hidden control': hiddenControls,
     'missing cluster': missingCluster,
   };
   return Object.entries(checks).flatMap(([kind, check]) =>
-    [...new Set(check())].map((what) => ({ kind: kind as FaultKind, what })),
+    [...new Set(check())].map((what) => ({ kind: kind as LayoutFaultKind, what })),
   );
 }

@@ -7,8 +7,8 @@ import { must } from '../../src/base/assert.ts';
 import { inLanguage } from '../../src/language/authored.ts';
 import { SCRIPTED } from '../../src/lessons/catalogue.ts';
 import type { Golden, GoldenScene } from '../../src/scenes/golden.ts';
-import { stretchesOf } from '../../src/scenes/scene-words.ts';
-import { PATIENCE_MS } from './settled.ts';
+import { textSpansOf } from '../../src/scenes/scene-words.ts';
+import { SETTLE_TIMEOUT_MS } from './settled.ts';
 
 /** Waits until the lesson is between two steps. If a step has failed, it throws the page's error text. */
 export async function stepEnded(within: Page | FrameLocator): Promise<void> {
@@ -19,7 +19,7 @@ export async function stepEnded(within: Page | FrameLocator): Promise<void> {
       await window.loomTest!.settled(AbortSignal.timeout(ms));
     } while (!document.querySelector('.lesson:is([data-phase=standing], [data-phase=failed])'));
     return column.matches('[data-phase=failed]') ? column.textContent : null;
-  }, PATIENCE_MS);
+  }, SETTLE_TIMEOUT_MS);
   if (failure !== null) throw new Error(failure);
 }
 
@@ -49,7 +49,7 @@ export async function expectWordsOf(page: Page, lesson: string, step?: string): 
     script.findLast(({ id }) => step === undefined || id === step),
     `the step ${step}`,
   );
-  const stretches = stretchesOf(inLanguage(must(say, 'its sentence')));
+  const stretches = textSpansOf(inLanguage(must(say, 'its sentence')));
   const sentence = stretches.map(({ text }) => text).join('');
   for (const words of sentence.split(/\{\{.*?\}\}/))
     await expect(page.locator('.lesson-words')).toContainText(words);

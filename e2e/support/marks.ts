@@ -6,7 +6,7 @@ import { expect, type Page } from './test.ts';
 import { settled } from './settled.ts';
 
 /** Figures name their own entities, and the other pictures are looked up in a table of selectors. */
-const thingsOf = (page: Page, ref: string) =>
+const elementsOf = (page: Page, ref: string) =>
   page
     .locator(`.figure [data-ref~="${ref}"], ${selectorOf(ref) ?? ':not(*)'}`)
     .filter({ visible: true });
@@ -25,7 +25,7 @@ export async function expectMarks(page: Page, where: string): Promise<void> {
     )
     .not.toEqual([]);
   for (const ref of new Set([...refs, ...chips]))
-    await expect.soft(thingsOf(page, ref).first(), `${where} shows ${ref}`).toBeVisible();
+    await expect.soft(elementsOf(page, ref).first(), `${where} shows ${ref}`).toBeVisible();
   const isAsking = await page.locator('.answers').isVisible();
   const verdict = expect.soft(page.locator('.picture-verdict'), where);
   const isCluster = await page.locator('.stage > .cluster-scroll').isVisible();

@@ -3,7 +3,7 @@
 import { between, newRng, pick, type Rng } from '../../src/base/rng.ts';
 import type { Command } from '../../src/sim/command.ts';
 import type { ClientRequest } from '../../src/tikv/client/request.ts';
-import type { AdminRequest, WantedChange } from '../../src/tikv/raftstore/admin-command.ts';
+import type { AdminRequest, RequestedChange } from '../../src/tikv/raftstore/admin-command.ts';
 import { Conductor } from '../../src/sim/conductor.ts';
 import { imageDigest } from '../../src/sim/memory-disk.ts';
 import { memoryHosts } from '../../src/sim/memory-hosts.ts';
@@ -11,7 +11,7 @@ import type { JournalRecord } from '../../src/sim/record.ts';
 import type { Recording } from '../../src/sim/recording.ts';
 import { replay } from '../../src/sim/replay.ts';
 
-export interface Recorded {
+export interface HashedRecording {
   readonly recording: Recording;
   readonly hash: string;
 }
@@ -20,7 +20,7 @@ const cluster = { stores: 3, clients: 1, settings: {} };
 const STORES = ['s1', 's2', 's3'];
 
 /** Three kills with restarts, a pause, a partition, losses and fifty writes, in about eight seconds of virtual time. */
-export async function eventfulRecording(seed: number): Promise<Recorded> {
+export async function eventfulRecording(seed: number): Promise<HashedRecording> {
   const conductor = await Conductor.start({ seed, cluster, hosts: memoryHosts() });
   const rng = newRng(seed, 'eventful');
   await conductor.advance(1_800_000);
@@ -37,7 +37,7 @@ export async function eventfulRecording(seed: number): Promise<Recorded> {
 }
 
 /** Regions split under a load, a store joins and takes snapshots, another one is emptied; a store loses its power meanwhile. */
-export async function growingRecording(seed: number): Promise<Recorded> {
+export async function growingRecording(seed: number): Promise<HashedRecording> {
   const settings = { 'replication.max-replicas': 3 };
   const conductor = await Conductor.start({
     seed,
@@ -53,11 +53,14 @@ export async function growingRecording(seed: number): Promise<Recorded> {
     [3000, { type: 'kill', node: 's5' }],
     [500, { type: 'restart', node: 's5' }],
   ];
-  return played(conductor, script);
+  return runScript(conductor, script);
 }
 
 /** Issues each command after its delay, then runs for three more seconds. */
-async function played(conductor: Conductor, script: [ms: number, Command][]): Promise<Recorded> {
+async function runScript(
+  conductor: Conductor,
+  script: [ms: number, Command][],
+): Promise<HashedRecording> {
   for (const [after, command] of script) {
     await conductor.advance(conductor.now + after * 1000);
     await conductor.give(command);
@@ -67,7 +70,7 @@ async function played(conductor: Conductor, script: [ms: number, Command][]): Pr
 }
 
 /** Traffic overflows the queues, and a killed store loses its queue. Some requests are still waiting at the end. */
-export async function busyRecording(seed: number): Promise<Recorded> {
+export async function busyRecording(seed: number): Promise<HashedRecording> {
   const settings = { 'cpu.request-time': 20, 'cpu.queue-limit': 8 };
   const conductor = await Conductor.start({
     seed,
@@ -75,7 +78,7 @@ export async function busyRecording(seed: number): Promise<Recorded> {
     hosts: memoryHosts(),
   });
   const load = { kind: 'traffic', rate: 200, duration: null, reads: 50, path: 'any' } as const;
-  return played(conductor, [
+  return runScript(conductor, [
     [3000, { type: 'load', client: 'c1', load }],
     [1000, { type: 'kill', node: 's2' }],
     [300, { type: 'restart', node: 's2' }],
@@ -105,7 +108,7 @@ function troubles(rng: Rng): Command[][] {
 const FOUR = ['s1', 's2', 's3', 's4'];
 
 /** The record types that the membership recording must contain. */
-export const MEMBERS_TOLD = [
+export const MEMBERSHIP_RECORDS = [
   'raft/conf-changed',
   'raft/transfer-started',
   'raft/snapshot-restored',
@@ -120,7 +123,7 @@ export const MEMBERS_TOLD = [
  * About ten virtual seconds of simple and joint membership changes, leader transfers, log compaction, snapshot requests,
  * clock skew and drift, all three kinds of read, and a power loss.
  */
-export async function membersRecording(seed: number): Promise<Recorded> {
+export async function membersRecording(seed: number): Promise<HashedRecording> {
   const conductor = await Conductor.start({
     seed,
     cluster: { stores: 4, clients: 1, settings: { 'replication.max-replicas': 3 } },
@@ -154,7 +157,8 @@ function requests(rng: Rng, write: number): ClientRequest[] {
 const ofAll = (request: AdminRequest): Command[] =>
   FOUR.map((node) => ({ type: 'admin', node, region: 1, request }));
 
-const change = (...changes: WantedChange[]): Command[] => ofAll({ type: 'change-peer', changes });
+const change = (...changes: RequestedChange[]): Command[] =>
+  ofAll({ type: 'change-peer', changes });
 
 function members(rng: Rng): Command[][] {
   const away = pick(rng, ['s1', 's2', 's3']);
@@ -187,7 +191,7 @@ function members(rng: Rng): Command[][] {
 }
 
 /** The fingerprint of every node's disk at the end of a recording, by node, and the journal's hash. */
-export async function inNode(recording: Recording): Promise<{
+export async function replayInNode(recording: Recording): Promise<{
   readonly hash: string;
   readonly disks: Record<string, string>;
   readonly records: readonly JournalRecord[];

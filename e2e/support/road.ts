@@ -1,7 +1,7 @@
 // Navigates the road (the course map) and its teacher and operator pages by clicking, as a user would.
 
 import type { Locator, Page } from 'playwright/test';
-import { placeOf, ROAD, type Family } from '../../src/lessons/road.ts';
+import { placeOf, ROAD, type ItemFamily } from '../../src/lessons/road.ts';
 import { titleOf } from '../../src/ui/screens/course/items.ts';
 import { menuEntry } from './bench.ts';
 import { settled } from './settled.ts';
@@ -24,7 +24,7 @@ export async function openCourse(page: Page): Promise<void> {
   await road.waitFor();
 }
 
-export async function openDoor(page: Page, who: 'teachers' | 'operators'): Promise<void> {
+export async function openAudiencePage(page: Page, who: 'teachers' | 'operators'): Promise<void> {
   await openCourse(page);
   await page.getByRole('button', { name: `For ${who}` }).click();
   await page.getByRole('heading', { name: `For ${who}` }).waitFor();
@@ -35,10 +35,14 @@ export const itemRow = (page: Page, title: string): Locator =>
   page.locator('.road-stop, .road-item').filter({ hasText: title });
 
 /** Opens a built-in lesson, challenge, story, drill or rule by clicking through the road. */
-export async function openItem(page: Page, id: string, family: Family = 'scene'): Promise<void> {
+export async function openItem(
+  page: Page,
+  id: string,
+  family: ItemFamily = 'scene',
+): Promise<void> {
   const place = placeOf(id, family);
   if (place === null) throw new Error(`The road has no ${family} ${id}.`);
-  if (place.chapter === null) await openDoor(page, 'operators');
+  if (place.chapter === null) await openAudiencePage(page, 'operators');
   else {
     await openCourse(page);
     const chapter = page.getByRole('region', { name: place.chapter.title(), exact: true });

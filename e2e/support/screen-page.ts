@@ -48,7 +48,7 @@ export async function fitsEverySize(page: Page, name: string): Promise<void> {
     const wrong = [
       ...((await scrolls(page)) ? ['The page scrolls.'] : []),
       ...(await smallTexts(page)),
-      ...(await textsInTheWay(page)),
+      ...(await overlappingTexts(page)),
     ];
     expect(wrong, `${name}, ${size}`).toEqual([]);
     await shootThemes(page, `${name} ${size}`);
@@ -76,7 +76,7 @@ export function smallTexts(page: Page): Promise<string[]> {
 }
 
 /** Lists the texts on the stage that overlap each other. */
-export function textsInTheWay(page: Page): Promise<string[]> {
+export function overlappingTexts(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const found: string[] = [];
     const seen = [...document.querySelectorAll('.logs .ellipsis, .cluster-layer text')]
@@ -150,7 +150,7 @@ const scan = (part: Locator): Promise<string[]> =>
   });
 
 /** Checks the page for accessibility, and takes screenshots at three sizes. */
-export async function look(page: Page, name: string): Promise<void> {
+export async function checkAndShoot(page: Page, name: string): Promise<void> {
   expect(await axeFindings(page)).toEqual([]);
   if (!takesShots) return;
   for (const [width, height] of [

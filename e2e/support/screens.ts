@@ -11,7 +11,7 @@ import { fromPanels, menuEntry, nodeOf } from './bench.ts';
 import { settled } from './settled.ts';
 import { fileOf, openStopped, run } from './live-page.ts';
 
-export interface Reader {
+export interface LocalizedPage {
   readonly page: Page;
   readonly language: string;
   /** Translates a message into that language. */
@@ -20,10 +20,10 @@ export interface Reader {
   readonly names: string[];
 }
 
-export interface State {
+export interface ScreenState {
   readonly name: string;
   /** Opens this state, starting from the previous one in a wide window. */
-  readonly open: (reader: Reader) => Promise<unknown>;
+  readonly open: (reader: LocalizedPage) => Promise<unknown>;
   readonly shows: string;
   /** A menu or a dialog is meant to cover the page. Escape closes it afterward. */
   readonly covers?: boolean;
@@ -34,23 +34,23 @@ export interface State {
 export interface Screen {
   readonly name: string;
   /** The first state loads the page. */
-  readonly states: readonly State[];
+  readonly states: readonly ScreenState[];
 }
 
-const button = ({ page, say }: Reader, english: string): Locator =>
+const button = ({ page, say }: LocalizedPage, english: string): Locator =>
   page.getByRole('button', { name: say(english) }).first();
 
 const click =
   (english: string) =>
-  (reader: Reader): Promise<void> =>
+  (reader: LocalizedPage): Promise<void> =>
     button(reader, english).click();
 
 const load =
   (query: string, fragment = '') =>
-  ({ page, language }: Reader): Promise<unknown> =>
+  ({ page, language }: LocalizedPage): Promise<unknown> =>
     openStopped(page, `?host=one&storage=memory&lang=${language}&${query}${fragment}`);
 
-const FIRST_SCREEN: readonly State[] = [
+const FIRST_SCREEN: readonly ScreenState[] = [
   { name: 'at rest', open: load('seed=1'), shows: '.learn .stage' },
   {
     name: 'after a kill',
@@ -63,7 +63,7 @@ const FIRST_SCREEN: readonly State[] = [
   },
 ];
 
-const teachersPage = (name: string): State => ({
+const teachersPage = (name: string): ScreenState => ({
   name,
   async open(reader) {
     await button(reader, 'For teachers').click();
@@ -72,7 +72,7 @@ const teachersPage = (name: string): State => ({
   shows: '.desk-split',
 });
 
-const ROAD: readonly State[] = [
+const ROAD: readonly ScreenState[] = [
   { name: 'a sheet', open: load('course=transactions'), shows: '.road-item' },
   {
     name: 'For operators',
@@ -84,7 +84,7 @@ const ROAD: readonly State[] = [
   },
 ];
 
-const TEACHERS: readonly State[] = [
+const TEACHERS: readonly ScreenState[] = [
   { name: 'the door', open: load('teachers'), shows: '.door' },
   { ...teachersPage('Handouts'), open: click('Handouts') },
   ...['Run sheet', 'Class links', 'Assignments', 'Gradebook'].map(teachersPage),
@@ -108,7 +108,7 @@ const addFiles = (page: Page, files: readonly { name: string; bytes: Uint8Array 
     .locator('input[type=file]')
     .setInputFiles(files.map(({ name, bytes }) => fileOf(name, bytes)));
 
-const HOMEWORK: readonly State[] = [
+const HOMEWORK: readonly ScreenState[] = [
   {
     name: 'the name',
     open(reader) {
@@ -156,7 +156,7 @@ const HOMEWORK: readonly State[] = [
   },
 ];
 
-const EXPERIMENT: readonly State[] = [
+const EXPERIMENT: readonly ScreenState[] = [
   { name: 'the guess', open: load('experiment=distance'), shows: '.plot-area' },
   {
     name: 'the result',
@@ -169,7 +169,7 @@ const EXPERIMENT: readonly State[] = [
   { name: 'the setup', open: click('Change the setup'), shows: '[role=dialog]', covers: true },
 ];
 
-const ODDS: readonly State[] = [
+const ODDS: readonly ScreenState[] = [
   {
     name: 'the answer',
     async open(reader) {
@@ -182,7 +182,7 @@ const ODDS: readonly State[] = [
   { name: 'the table', open: click('Show as a table'), shows: '.plot-table', needsDesk: true },
 ];
 
-const RULE: readonly State[] = [
+const RULE: readonly ScreenState[] = [
   { name: 'the editor', open: load('rule=vote'), shows: '.rules[data-screen=write]' },
   {
     name: 'a refutation',
@@ -197,26 +197,26 @@ const RULE: readonly State[] = [
 ];
 
 const STAGE = '.bench .stage';
-const openPanel = ({ page, say }: Reader, name: string) => fromPanels(page, say(name));
+const openPanel = ({ page, say }: LocalizedPage, name: string) => fromPanels(page, say(name));
 
-const bench = (lines: readonly string[]): State => ({
+const bench = (lines: readonly string[]): ScreenState => ({
   name: 'nothing selected',
   open: ({ page, language }) => openBench(page, 3, lines, language),
   shows: STAGE,
 });
 
-async function choose({ page, say }: Reader, menu: string, entry: string): Promise<void> {
+async function choose({ page, say }: LocalizedPage, menu: string, entry: string): Promise<void> {
   await page.locator(menu).click();
   await menuEntry(page, say(entry)).click();
 }
 
-const panel = (name: string): State => ({
+const panel = (name: string): ScreenState => ({
   name,
   open: (reader) => openPanel(reader, name),
   shows: STAGE,
 });
 
-const view = (name: string): State => ({
+const view = (name: string): ScreenState => ({
   name,
   // The pseudo-language is so wide that neighboring elements cover the tabs.
   open: ({ page, say }) =>
@@ -227,7 +227,7 @@ const view = (name: string): State => ({
   shows: STAGE,
 });
 
-const figure = (name: string): State => ({
+const figure = (name: string): ScreenState => ({
   name: `the figure ${name}`,
   async open({ page }) {
     await page.keyboard.press('Control+k');
@@ -239,7 +239,7 @@ const figure = (name: string): State => ({
   shows: '.figure',
 });
 
-const menu = (name: string, open: State['open']): State => ({
+const menu = (name: string, open: ScreenState['open']): ScreenState => ({
   name,
   open,
   shows: '[role=menu]',
@@ -247,17 +247,17 @@ const menu = (name: string, open: State['open']): State => ({
   covers: true,
 });
 
-const menuAt = (name: string, opener: string): State =>
+const menuAt = (name: string, opener: string): ScreenState =>
   menu(name, ({ page }) => page.locator(opener).first().click());
 
-const dialog = (name: string, open?: State['open']): State => ({
+const dialog = (name: string, open?: ScreenState['open']): ScreenState => ({
   name,
   open: open ?? ((reader) => choose(reader, '.cluster-trigger', name)),
   shows: '[role=dialog]',
   covers: true,
 });
 
-const PANELS: readonly State[] = [
+const PANELS: readonly ScreenState[] = [
   bench(SLOW_WRITE),
   { name: 'a store selected', open: ({ page }) => nodeOf(page, 's3').click(), shows: STAGE },
   ...['Messages in flight', 'PD’s stores and moves'].map(panel),
@@ -287,14 +287,14 @@ const PANELS: readonly State[] = [
   },
 ];
 
-const VIEWS: readonly State[] = [
+const VIEWS: readonly ScreenState[] = [
   bench([...splits(3), 'begin', 'put eve 1', 'commit', 'wait 1s', ...SLOW_WRITE]),
   ...['Transactions', 'Keys', 'Messages', 'Cluster'].map(view),
   { name: 'one Region', open: ({ page }) => page.keyboard.press('Alt+1'), shows: STAGE },
   ...FIGURE_NAMES.map(figure),
 ];
 
-const OVERLAYS: readonly State[] = [
+const OVERLAYS: readonly ScreenState[] = [
   bench(SLOW_WRITE),
   menuAt('the cluster’s menu', '.cluster-trigger'),
   menu('the Share menu', click('Share')),
@@ -308,7 +308,7 @@ const OVERLAYS: readonly State[] = [
   dialog('Help', click('Help')),
 ];
 
-const afterLines = (name: string, ...lines: string[]): State => ({
+const afterLines = (name: string, ...lines: string[]): ScreenState => ({
   name,
   async open({ page }) {
     for (const line of lines) await run(page, line);
@@ -316,7 +316,7 @@ const afterLines = (name: string, ...lines: string[]): State => ({
   shows: STAGE,
 });
 
-const TRAFFIC: readonly State[] = [
+const TRAFFIC: readonly ScreenState[] = [
   { name: 'the start', open: load('traffic'), shows: STAGE },
   afterLines('a full leader', 'load traffic 100/s', 'wait 7s'),
   afterLines('reads of six Regions', 'try divide', 'load traffic 100/s --reads 100', 'wait 7s'),

@@ -3,7 +3,7 @@
 import type { Frame, Page } from 'playwright/test';
 import type { TEST_HOOKS } from '../../src/ui/app/test-hooks.ts';
 
-export const PATIENCE_MS = 90_000;
+export const SETTLE_TIMEOUT_MS = 90_000;
 
 /** If the page does not settle, the error names the work that is still pending. */
 export function settled(page: Page | Frame): Promise<void> {
@@ -12,5 +12,5 @@ export function settled(page: Page | Frame): Promise<void> {
     dispatchEvent(new Event('awaited'));
     const hooks: typeof TEST_HOOKS = window.loomTest!;
     await hooks.settled(AbortSignal.timeout(ms));
-  }, PATIENCE_MS);
+  }, SETTLE_TIMEOUT_MS);
 }

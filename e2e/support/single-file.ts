@@ -7,19 +7,19 @@ import { expect, test } from 'playwright/test';
 import { experimentFragment } from '../../src/experiments/experiment-link.ts';
 import { classContent, classFile, type ClassContent } from '../../src/grading/class-file.ts';
 import { solvedIn } from '../../src/grading/gradebook.ts';
-import { root } from '../../src/scripts/house.mjs';
+import { root } from '../../src/scripts/project.mjs';
 import { assignmentWith } from '../../src/testing/fixtures/class.ts';
 import { experimentWith } from '../../src/testing/fixtures/experiment-fields.ts';
 import { graded, markerOf } from '../../src/testing/fixtures/graded.ts';
 import { mainText } from '../../src/language/authored.ts';
 import type { Driver } from './drivers.ts';
-import { click, complete, tourOf, until } from './tour.ts';
+import { click, runOperation, tourOf, until } from './tour.ts';
 
 // The grader needs the build id, which only a real build defines.
 Object.assign(globalThis, { __BUILD_ID__: 'test' });
 
 /** Writes a class file and returns its URL. */
-export async function written(
+export async function writeClassFile(
   folder: string,
   name: string,
   content: ClassContent,
@@ -55,7 +55,7 @@ async function savedBy(page: Driver, button: string): Promise<string> {
 }
 
 export async function tourOfSingleFile(page: Driver, folder: string, query: string): Promise<void> {
-  const plain = await written(folder, 'loom (1) 李.html', classContent(null, []));
+  const plain = await writeClassFile(folder, 'loom (1) 李.html', classContent(null, []));
   await tourOf(page, plain + query);
   await test.step('the lesson ends', async () => {
     await until(
@@ -70,7 +70,7 @@ export async function tourOfSingleFile(page: Driver, folder: string, query: stri
   await test.step('a commit leads to its rule in three clicks', async () => {
     await page.goto(`${plain}${query}&bench`);
     await shows(page, 'Write a key');
-    await complete(page, 'put ann 7');
+    await runOperation(page, 'put ann 7');
     await page.evaluate('window.lab.stop()');
     await until(page, `(document.querySelector('.story-moment[aria-label*="ann"]').click(), true)`);
     await until(
@@ -90,7 +90,7 @@ export async function tourOfSingleFile(page: Driver, folder: string, query: stri
   });
   await test.step('an assignment is solved, and handed in as a file', async () => {
     const week = assignmentWith([{ challenge: 'two-leaders' }], { title: '</script><b>$& Week' });
-    await page.goto((await written(folder, 'week.html', classContent(week, []))) + query);
+    await page.goto((await writeClassFile(folder, 'week.html', classContent(week, []))) + query);
     await shows(page, mainText(week.title));
     await fill(page, 'Zoë 李');
     await click(page, 'Start');

@@ -3,7 +3,7 @@
 import type { Page, ViewportSize } from 'playwright/test';
 import type { Exercise } from '../../src/exercises/exercise.ts';
 import { RULE_ANSWERS } from '../../src/testing/fixtures/rule-answers.ts';
-import { layoutFaults, type Fault } from './layout-faults.ts';
+import { layoutFaults, type LayoutFault } from './layout-faults.ts';
 import { hidePaint } from './live-page.ts';
 import { settled } from './settled.ts';
 
@@ -43,7 +43,7 @@ export async function openPanel(page: Page, { press, shows }: Panel): Promise<vo
   await page.locator(shows).first().waitFor();
 }
 
-export async function faultsNow(page: Page): Promise<Fault[]> {
+export async function faultsNow(page: Page): Promise<LayoutFault[]> {
   await settled(page);
   return page.evaluate(layoutFaults);
 }

@@ -26,7 +26,7 @@ export async function leaveBy(page: Driver, navigation: string): Promise<void> {
 }
 
 /** Runs a console line that starts an operation, and waits for its outcome. */
-export const complete = (page: Driver, line: string): Promise<unknown> =>
+export const runOperation = (page: Driver, line: string): Promise<unknown> =>
   page.evaluate(`(async () => {
     const { op } = await window.lab.run('${line}');
     await window.lab.until('op(' + op + ').ended', { within: '60s' });
@@ -45,12 +45,12 @@ export async function tourOf(page: Driver, address: string): Promise<void> {
     await click(page, 'Kill the leader');
     await until(page, `window.lab.hosts().then((all) => all.some((one) => one.status === 'down'))`);
     await page.evaluate('window.lab.stop()');
-    expect(await complete(page, 'get ann')).toMatchObject({ result: { value: '100' } });
+    expect(await runOperation(page, 'get ann')).toMatchObject({ result: { value: '100' } });
   });
   await test.step('a write survives a reload', async () => {
-    expect(await complete(page, 'put tour 1')).toMatchObject({ status: 'ok' });
+    expect(await runOperation(page, 'put tour 1')).toMatchObject({ status: 'ok' });
     await leaveBy(page, 'location.reload()');
-    expect(await complete(page, 'get tour')).toMatchObject({ result: { value: '1' } });
+    expect(await runOperation(page, 'get tour')).toMatchObject({ result: { value: '1' } });
   });
   await test.step('a recording has the hash that it has in Node', async () => {
     const { recording, hash } = await eventfulRecording(1);

@@ -4,16 +4,16 @@ import type { JSHandle, Page, ViewportSize } from 'playwright/test';
 import { PEOPLE } from '../../src/base/people.ts';
 import { settled } from './settled.ts';
 
-export interface Text {
+export interface PageText {
   /** The element's class or tag, with the attribute if the text is in one. */
   readonly where: string;
   readonly text: string;
 }
 
-type TextReader = JSHandle<() => Text[]>;
+type TextReader = JSHandle<() => PageText[]>;
 
 /** Runs in the page. Returns a function that lists the visible text and the text exposed to screen readers. */
-function textReader(): () => Text[] {
+function textReader(): () => PageText[] {
   /** Console lines, code and keyboard keys are not translated, and the English manual is marked with its language. */
   const NOT_PROSE = 'script, style, code, pre, kbd, textarea, .cm-content, body [lang=en]';
   const ATTRIBUTES = [
@@ -33,7 +33,7 @@ function textReader(): () => Text[] {
       fillText.apply(context, args);
     },
   });
-  const textsOf = (element: Element): Text[] => {
+  const textsOf = (element: Element): PageText[] => {
     const where = element.closest('[class]')?.classList[0] ?? element.tagName;
     const own = [...element.childNodes].filter((node) => node instanceof globalThis.Text);
     return [
@@ -61,8 +61,8 @@ export async function textsAt(
   page: Page,
   reader: TextReader,
   sizes: readonly ViewportSize[],
-): Promise<Text[]> {
-  const texts: Text[] = [];
+): Promise<PageText[]> {
+  const texts: PageText[] = [];
   for (const size of sizes) {
     await page.setViewportSize(size);
     await settled(page);
@@ -139,7 +139,7 @@ const readable = (text: string): string =>
   });
 
 /** Returns one line for each text that contains an English word. Words from `data` (user keys, values and names) are allowed. */
-export function untranslated(texts: readonly Text[], data: readonly string[]): string[] {
+export function untranslated(texts: readonly PageText[], data: readonly string[]): string[] {
   const given = new Set([...data.flatMap(wordsIn), ...PEOPLE]);
   const lines = texts.flatMap(({ where, text }) => {
     if (ALLOWED_IN.some(([place, pattern]) => place.test(where) && pattern.test(text))) return [];

@@ -1,6 +1,6 @@
 // The compiler runs these checks: `tsc` fails if a line under `@ts-expect-error` compiles.
 import { expectTypeOf, test } from 'vitest';
-import type { AllFields, RequiredField, Whole } from './all-fields.ts';
+import type { AllFields, RequiredField, DeepRequired } from './all-fields.ts';
 
 type Peer = { readonly id: number; readonly store: number };
 type Witness = Peer & { readonly isWitness?: true };
@@ -16,7 +16,7 @@ test('a field that is not listed does not compile', () => {
 });
 
 test('a whole value has its optional fields, at any depth', () => {
-  type Region = Whole<{ readonly peers: readonly Witness[] }>;
+  type Region = DeepRequired<{ readonly peers: readonly Witness[] }>;
   expectTypeOf({ peers: [{ id: 1, store: 1, isWitness: true as const }] }).toExtend<Region>();
   expectTypeOf({ peers: [{ id: 1, store: 1 }] }).not.toExtend<Region>();
   expectTypeOf<RequiredField<Witness>>().toEqualTypeOf<'id' | 'store'>();

@@ -14,7 +14,7 @@ export type AllFields<
 > = T;
 
 /** `T` with every optional field required, at any depth. Code that builds one cannot forget a field. */
-export type Whole<T> = T extends object ? { [K in keyof T]-?: Whole<T[K]> } : T;
+export type DeepRequired<T> = T extends object ? { [K in keyof T]-?: DeepRequired<T[K]> } : T;
 
 /** The names of the fields that are not optional. */
 export type RequiredField<T> = { [K in keyof T]-?: object extends Pick<T, K> ? never : K }[keyof T];

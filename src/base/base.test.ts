@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bytesOf, bytesOfHex, hexOf, isBytes, textOf, u64Bytes } from './bytes.ts';
-import { below, between, luck, newRng } from './rng.ts';
+import { below, between, chance, newRng } from './rng.ts';
 import { digestOf, hashDigits, hashWords, newHash } from './hash.ts';
 import { ofPlain } from './field-hash.ts';
 import { Heap } from './heap.ts';
@@ -58,7 +58,7 @@ test('random numbers are uniform enough, and stay in bounds', () => {
   }
   for (const count of counts) expect(Math.abs(count - 2000)).toBeLessThan(250);
   let hits = 0;
-  for (let i = 0; i < 20_000; i++) if (luck(rng, 250_000)) hits += 1;
+  for (let i = 0; i < 20_000; i++) if (chance(rng, 250_000)) hits += 1;
   expect(Math.abs(hits - 5000)).toBeLessThan(350);
 });
 

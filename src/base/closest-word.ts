@@ -8,7 +8,7 @@ export function closestWord(typed: string, words: Iterable<string>): string | nu
   let bestDistance = limit + 1;
   for (const word of words) {
     if (Math.abs(word.length - typed.length) > limit) continue;
-    const distance = changes(wanted, word.toLowerCase());
+    const distance = editDistance(wanted, word.toLowerCase());
     if (distance < bestDistance) {
       best = word;
       bestDistance = distance;
@@ -18,7 +18,7 @@ export function closestWord(typed: string, words: Iterable<string>): string | nu
 }
 
 /** The edit distance between two short words. Swapping two adjacent letters counts as one edit. */
-function changes(a: string, b: string): number {
+function editDistance(a: string, b: string): number {
   let beforeLast: number[] = [];
   let last = Array.from({ length: b.length + 1 }, (_, j) => j);
   for (let i = 1; i <= a.length; i++) {

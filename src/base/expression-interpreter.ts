@@ -5,19 +5,19 @@
 import { assertNever } from './assert.ts';
 import {
   BadArgument,
-  type Argument,
-  type Arrow,
+  type ArgumentNode,
+  type ArrowExpression,
   type BinaryOperator,
   type CallArgument,
   type Expression,
   type ExpressionProblem,
   type MethodName,
-  type Predicate,
+  type PredicateArg,
   type Value,
   type Vocabulary,
   isPredicate,
 } from './expression.ts';
-import type { Mistake, ValueKind, WantedArgument } from './expression-mistake.ts';
+import type { Mistake, ValueKind, ExpectedArgument } from './expression-mistake.ts';
 
 /** The step limit for one evaluation. Visiting a node costs one step. */
 export const BUDGET = 10_000;
@@ -40,7 +40,7 @@ const JOINED: Readonly<Partial<Record<ValueKind, string>>> = {
   record: 'a record',
 };
 
-export type Evaluated =
+export type EvaluateResult =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly problem: ExpressionProblem };
 
@@ -49,11 +49,11 @@ export function evaluate(
   expression: Expression,
   vocabulary: Vocabulary,
   budget: number = BUDGET,
-): Evaluated {
+): EvaluateResult {
   try {
-    return { ok: true, value: new Walk(vocabulary, budget).value(expression) };
+    return { ok: true, value: new Evaluator(vocabulary, budget).value(expression) };
   } catch (thrown) {
-    if (thrown instanceof Stopped) return { ok: false, problem: thrown.problem };
+    if (thrown instanceof EvaluationError) return { ok: false, problem: thrown.problem };
     throw thrown;
   }
 }
@@ -62,10 +62,10 @@ export function evaluate(
 export const isTrue = (value: Value): boolean => Boolean(value);
 
 /** Thrown to abort an evaluation. It is always caught within this file. */
-class Stopped extends Error {
+class EvaluationError extends Error {
   readonly problem: ExpressionProblem;
 
-  constructor(at: Expression | Arrow, mistake: Mistake) {
+  constructor(at: Expression | ArrowExpression, mistake: Mistake) {
     super(mistake.type);
     this.problem = { from: at.from, to: at.to, mistake };
   }
@@ -78,7 +78,7 @@ interface Parameter {
   readonly outer: Parameter | null;
 }
 
-class Walk {
+class Evaluator {
   readonly #vocabulary: Vocabulary;
   #parameter: Parameter | null = null;
   readonly #budget: number;
@@ -91,9 +91,10 @@ class Walk {
   }
 
   /** Deducts steps from the budget, and aborts the evaluation if it runs out. */
-  #pay(at: Expression | Arrow, steps: number): void {
+  #pay(at: Expression | ArrowExpression, steps: number): void {
     this.#left -= steps;
-    if (this.#left < 0) throw new Stopped(at, { type: 'too-many-steps', limit: this.#budget });
+    if (this.#left < 0)
+      throw new EvaluationError(at, { type: 'too-many-steps', limit: this.#budget });
   }
 
   #payFor(at: Expression, value: Value): Value {
@@ -137,7 +138,7 @@ class Walk {
     if (node.operator === '!') return !isTrue(operand);
     if (operand === null) return null;
     if (typeof operand !== 'number')
-      throw new Stopped(node, { type: 'cannot-negate', operand: kindOf(operand) });
+      throw new EvaluationError(node, { type: 'cannot-negate', operand: kindOf(operand) });
     return -operand;
   }
 
@@ -156,7 +157,7 @@ class Walk {
       return compute(node.operator, left < right ? -1 : left > right ? 1 : 0, 0);
     if (node.operator === '+' && isText(left) && isText(right))
       return this.#text(node, `${left}${right}`);
-    throw new Stopped(node, {
+    throw new EvaluationError(node, {
       type: 'bad-operands',
       operator: node.operator,
       left: kindOf(left),
@@ -166,23 +167,24 @@ class Walk {
 
   #call(node: Expression & { type: 'call' }): Value {
     const known = this.#vocabulary.functions[node.name];
-    if (known === undefined) throw new Stopped(node, { type: 'unknown-function', name: node.name });
+    if (known === undefined)
+      throw new EvaluationError(node, { type: 'unknown-function', name: node.name });
     const args = node.args.map((argument) => this.#argument(argument));
     for (const given of args) if (Array.isArray(given)) this.#payFor(node, given);
     try {
       return this.#payFor(node, known.call(args));
     } catch (thrown) {
       if (thrown instanceof BadArgument)
-        throw new Stopped(node, { type: 'refused-arguments', sentence: thrown.message });
+        throw new EvaluationError(node, { type: 'refused-arguments', sentence: thrown.message });
       throw thrown;
     }
   }
 
-  #argument(argument: Argument): CallArgument {
+  #argument(argument: ArgumentNode): CallArgument {
     return argument.type === 'arrow' ? this.#predicate(argument) : this.value(argument);
   }
 
-  #predicate(arrow: Arrow): Predicate {
+  #predicate(arrow: ArrowExpression): PredicateArg {
     // Capture the scope now, because the predicate may be called after evaluation has left it.
     const outer = this.#parameter;
     const test = (value: Value): Value => {
@@ -193,7 +195,7 @@ class Walk {
       return result;
     };
     const testAlone = (value: Value): Value => {
-      const alone = new Walk(this.#vocabulary, BUDGET_ALONE);
+      const alone = new Evaluator(this.#vocabulary, BUDGET_ALONE);
       alone.#parameter = { name: arrow.parameter, value, outer: null };
       const result = alone.value(arrow.body);
       this.#pay(arrow, (BUDGET_ALONE - alone.#left) * COST_ALONE);
@@ -209,7 +211,7 @@ class Walk {
     const [first] = args;
     if (typeof of === 'string') return this.#textMethod(node, of, first);
     if (!isList(of))
-      throw new Stopped(node, { type: 'not-a-list', method: node.name, found: kindOf(of) });
+      throw new EvaluationError(node, { type: 'not-a-list', method: node.name, found: kindOf(of) });
     if (isPredicate(first)) return this.#listWithPredicate(node, of, first);
     const plain: Value = first ?? null;
     switch (node.name) {
@@ -245,7 +247,7 @@ class Walk {
   }
 
   #checkLength(node: Expression, length: number): void {
-    if (length > LONGEST_TEXT) throw new Stopped(node, { type: 'text-too-long' });
+    if (length > LONGEST_TEXT) throw new EvaluationError(node, { type: 'text-too-long' });
   }
 
   #slice(node: Expression, of: readonly Value[], args: readonly CallArgument[]): Value {
@@ -258,7 +260,7 @@ class Walk {
   #listWithPredicate(
     node: Expression & { type: 'method' },
     of: readonly Value[],
-    predicate: Predicate,
+    predicate: PredicateArg,
   ): Value {
     const holds = (item: Value) => isTrue(predicate.test(item));
     switch (node.name satisfies MethodName) {
@@ -286,11 +288,11 @@ class Walk {
   ): Value {
     if (node.name === 'includes' && typeof first === 'string') return of.includes(first);
     if (node.name === 'at' && typeof first === 'number') return of.at(first) ?? null;
-    throw new Stopped(node, { type: 'not-a-list', method: node.name, found: 'text' });
+    throw new EvaluationError(node, { type: 'not-a-list', method: node.name, found: 'text' });
   }
 
-  #wants(node: Expression, wanted: WantedArgument): never {
-    throw new Stopped(node, { type: 'wrong-argument', wanted });
+  #wants(node: Expression, wanted: ExpectedArgument): never {
+    throw new EvaluationError(node, { type: 'wrong-argument', wanted });
   }
 }
 

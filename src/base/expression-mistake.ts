@@ -11,7 +11,7 @@ interface UnknownWord {
 }
 
 /** The punctuation that the parser expected. */
-export type MissingSign =
+export type MissingPunctuation =
   | 'choice-colon'
   | 'index-bracket'
   | 'parenthesis'
@@ -32,7 +32,7 @@ type SyntaxMistake =
   | { readonly type: 'too-deep' }
   | { readonly type: 'empty' }
   | { readonly type: 'incomplete' }
-  | { readonly type: 'missing-sign'; readonly sign: MissingSign }
+  | { readonly type: 'missing-sign'; readonly sign: MissingPunctuation }
   | { readonly type: 'wrong-sign'; readonly written: string; readonly meant: string }
   | { readonly type: 'misplaced'; readonly text: string }
   | { readonly type: 'assignment' }
@@ -54,7 +54,7 @@ type SyntaxMistake =
   | ({ readonly type: 'unknown-name' } & UnknownWord)
   | ({ readonly type: 'unknown-method' } & UnknownWord);
 
-export type WantedArgument = 'number' | 'numbers' | 'predicate' | 'value';
+export type ExpectedArgument = 'number' | 'numbers' | 'predicate' | 'value';
 
 type EvaluationMistake =
   | { readonly type: 'too-many-steps'; readonly limit: number }
@@ -68,7 +68,7 @@ type EvaluationMistake =
     }
   | { readonly type: 'unknown-function'; readonly name: string }
   | { readonly type: 'not-a-list'; readonly method: string; readonly found: ValueKind }
-  | { readonly type: 'wrong-argument'; readonly wanted: WantedArgument }
+  | { readonly type: 'wrong-argument'; readonly wanted: ExpectedArgument }
   /** A function of the vocabulary refused its arguments, in its own words. */
   | { readonly type: 'refused-arguments'; readonly sentence: string };
 
@@ -76,13 +76,13 @@ type EvaluationMistake =
 export type RuleType = 'number' | 'number or null' | 'boolean' | 'text' | 'null';
 
 /** A position in a user-written rule that requires a boolean. */
-export type AnswerPlace = 'rule' | '!' | '?' | '&&' | '||';
+export type BooleanContext = 'rule' | '!' | '?' | '&&' | '||';
 
 type RuleMistake =
   | { readonly type: 'rule-too-long'; readonly limit: number; readonly length: number }
   | { readonly type: 'not-flat' }
   | ({ readonly type: 'unknown-fact' } & UnknownWord)
-  | { readonly type: 'not-an-answer'; readonly place: AnswerPlace; readonly found: RuleType }
+  | { readonly type: 'not-an-answer'; readonly place: BooleanContext; readonly found: RuleType }
   | {
       readonly type: 'not-numeric';
       readonly operator: string;

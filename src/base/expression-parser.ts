@@ -4,50 +4,50 @@
 import { closestWord } from './closest-word.ts';
 import {
   METHODS,
-  type Argument,
-  type Arrow,
+  type ArgumentNode,
+  type ArrowExpression,
   type BinaryOperator,
   type Expression,
   type ExpressionProblem,
   type MethodName,
-  type Place,
+  type SourceSpan,
   type Vocabulary,
 } from './expression.ts';
-import type { MissingSign, Mistake } from './expression-mistake.ts';
-import { readTokens, type Token } from './expression-tokens.ts';
-import { remembering } from './remember.ts';
+import type { MissingPunctuation, Mistake } from './expression-mistake.ts';
+import { readTokens, type ExpressionToken } from './expression-tokens.ts';
+import { memoizeByText } from './memoize.ts';
 
-export type Parsed =
+export type ParseResult =
   | { readonly ok: true; readonly expression: Expression }
   | { readonly ok: false; readonly problem: ExpressionProblem };
 
-export const LONGEST = 4000;
-const DEEPEST = 100;
+export const MAX_EXPRESSION_LENGTH = 4000;
+const MAX_DEPTH = 100;
 
 /** Memoized, because the runs of an experiment parse the same few expressions repeatedly. */
-const tokensOf = remembering(readTokens);
+const tokensOf = memoizeByText(readTokens);
 
 /** Parses `text` over the names of `vocabulary`. */
-export function parseExpression(text: string, vocabulary: Vocabulary): Parsed {
-  if (text.length > LONGEST) {
-    const mistake: Mistake = { type: 'too-long', limit: LONGEST };
-    return { ok: false, problem: { from: LONGEST, to: text.length, mistake } };
+export function parseExpression(text: string, vocabulary: Vocabulary): ParseResult {
+  if (text.length > MAX_EXPRESSION_LENGTH) {
+    const mistake: Mistake = { type: 'too-long', limit: MAX_EXPRESSION_LENGTH };
+    return { ok: false, problem: { from: MAX_EXPRESSION_LENGTH, to: text.length, mistake } };
   }
   const tokens = tokensOf(text);
   if (!tokens.ok) return tokens;
   try {
     return { ok: true, expression: new Parser(tokens.tokens, vocabulary).whole() };
   } catch (thrown) {
-    if (thrown instanceof Refused) return { ok: false, problem: thrown.problem };
+    if (thrown instanceof ExpressionError) return { ok: false, problem: thrown.problem };
     throw thrown;
   }
 }
 
 /** Thrown to abort parsing or type checking. The function that started the traversal catches it. */
-export class Refused extends Error {
+export class ExpressionError extends Error {
   readonly problem: ExpressionProblem;
 
-  constructor({ from, to }: Place, mistake: Mistake) {
+  constructor({ from, to }: SourceSpan, mistake: Mistake) {
     super(mistake.type);
     this.problem = { from, to, mistake };
   }
@@ -75,31 +75,31 @@ function wrongSign(written: string): Mistake | null {
 const LITERALS: Readonly<Record<string, null | boolean>> = { null: null, true: true, false: false };
 
 class Parser {
-  readonly #tokens: readonly Token[];
+  readonly #tokens: readonly ExpressionToken[];
   readonly #vocabulary: Vocabulary;
   #next = 0;
   #depth = 0;
   /** The enclosing arrow functions' parameters, and whether each function still depends only on its own. */
   readonly #arrows: { parameter: string; closed: boolean }[] = [];
 
-  constructor(tokens: readonly Token[], vocabulary: Vocabulary) {
+  constructor(tokens: readonly ExpressionToken[], vocabulary: Vocabulary) {
     this.#tokens = tokens;
     this.#vocabulary = vocabulary;
   }
 
   whole(): Expression {
-    if (this.#peek().type === 'end') throw new Refused(this.#peek(), { type: 'empty' });
+    if (this.#peek().type === 'end') throw new ExpressionError(this.#peek(), { type: 'empty' });
     const expression = this.#expression();
     const rest = this.#peek();
-    if (rest.type !== 'end') throw new Refused(rest, strayMistake(rest));
+    if (rest.type !== 'end') throw new ExpressionError(rest, strayMistake(rest));
     return expression;
   }
 
-  #peek(): Token {
-    return this.#tokens[this.#next] as Token;
+  #peek(): ExpressionToken {
+    return this.#tokens[this.#next] as ExpressionToken;
   }
 
-  #take(): Token {
+  #take(): ExpressionToken {
     const token = this.#peek();
     if (token.type !== 'end') this.#next++;
     return token;
@@ -110,14 +110,15 @@ class Parser {
     return token.type === 'sign' && token.text === text;
   }
 
-  #expect(text: string, sign: MissingSign): Token {
-    if (!this.#isSign(text)) throw new Refused(this.#peek(), { type: 'missing-sign', sign });
+  #expect(text: string, sign: MissingPunctuation): ExpressionToken {
+    if (!this.#isSign(text))
+      throw new ExpressionError(this.#peek(), { type: 'missing-sign', sign });
     return this.#take();
   }
 
   /** expression = binary [ "?" expression ":" expression ] */
   #expression(): Expression {
-    if (++this.#depth > DEEPEST) throw new Refused(this.#peek(), { type: 'too-deep' });
+    if (++this.#depth > MAX_DEPTH) throw new ExpressionError(this.#peek(), { type: 'too-deep' });
     const condition = this.#binary(0);
     if (!this.#isSign('?')) {
       this.#depth--;
@@ -149,7 +150,7 @@ class Parser {
   #unary(): Expression {
     const token = this.#peek();
     if (token.type !== 'sign' || (token.text !== '!' && token.text !== '-')) return this.#postfix();
-    if (++this.#depth > DEEPEST) throw new Refused(token, { type: 'too-deep' });
+    if (++this.#depth > MAX_DEPTH) throw new ExpressionError(token, { type: 'too-deep' });
     this.#take();
     const operand = this.#unary();
     this.#depth--;
@@ -161,7 +162,7 @@ class Parser {
     for (;;) {
       if (this.#isSign('.')) of = this.#member(of);
       else if (this.#isSign('[')) of = this.#bracket(of);
-      else if (this.#isSign('(')) throw new Refused(this.#peek(), { type: 'not-callable' });
+      else if (this.#isSign('(')) throw new ExpressionError(this.#peek(), { type: 'not-callable' });
       else return of;
     }
   }
@@ -169,16 +170,17 @@ class Parser {
   #member(of: Expression): Expression {
     this.#take();
     const field = this.#take();
-    if (field.type !== 'word') throw new Refused(field, { type: 'missing-field' });
+    if (field.type !== 'word') throw new ExpressionError(field, { type: 'missing-field' });
     if (!this.#isSign('('))
       return { type: 'member', of, field: field.text, from: of.from, to: field.to };
     const { args, to } = this.#args();
-    if (!Object.hasOwn(METHODS, field.text)) throw new Refused(field, unknownMethod(field.text));
+    if (!Object.hasOwn(METHODS, field.text))
+      throw new ExpressionError(field, unknownMethod(field.text));
     const name = field.text as MethodName;
     const min = METHODS[name];
     const max = name === 'slice' ? 2 : 1;
     if (args.length < min || args.length > max)
-      throw new Refused(field, { type: 'argument-count', name, min, max, usage: null });
+      throw new ExpressionError(field, { type: 'argument-count', name, min, max, usage: null });
     return { type: 'method', of, name, args, from: of.from, to };
   }
 
@@ -186,7 +188,7 @@ class Parser {
     this.#take();
     const index = this.#take();
     if (index.type !== 'number' && index.type !== 'text')
-      throw new Refused(index, { type: 'bad-index' });
+      throw new ExpressionError(index, { type: 'bad-index' });
     const end = this.#expect(']', 'index-bracket');
     return { type: 'member', of, field: String(index.value), from: of.from, to: end.to };
   }
@@ -201,7 +203,7 @@ class Parser {
       case 'word':
         return this.#word(token);
       case 'end':
-        throw new Refused(token, { type: 'incomplete' });
+        throw new ExpressionError(token, { type: 'incomplete' });
       case 'sign':
         break;
     }
@@ -211,10 +213,10 @@ class Parser {
       return inner;
     }
     if (token.text === '[') return this.#list(token);
-    throw new Refused(token, strayMistake(token));
+    throw new ExpressionError(token, strayMistake(token));
   }
 
-  #list(open: Token): Expression {
+  #list(open: ExpressionToken): Expression {
     const items: Expression[] = [];
     while (!this.#isSign(']')) {
       if (this.#peek().type === 'end') this.#expect(']', 'list-bracket');
@@ -224,11 +226,11 @@ class Parser {
     return { type: 'list', items, from: open.from, to: this.#take().to };
   }
 
-  #word(token: Token & { type: 'word' }): Expression {
+  #word(token: ExpressionToken & { type: 'word' }): Expression {
     const { text, from, to } = token;
     if (Object.hasOwn(LITERALS, text))
       return { type: 'literal', value: LITERALS[text] as null | boolean, from, to };
-    if (this.#isSign('=>')) throw new Refused(token, { type: 'loose-predicate' });
+    if (this.#isSign('=>')) throw new ExpressionError(token, { type: 'loose-predicate' });
     if (this.#isSign('(')) return this.#call(token);
     const depth = this.#arrows.findLastIndex((arrow) => arrow.parameter === text);
     if (depth >= 0) {
@@ -238,24 +240,30 @@ class Parser {
     }
     for (const arrow of this.#arrows) arrow.closed = false;
     if (Object.hasOwn(this.#vocabulary.names, text)) return { type: 'name', name: text, from, to };
-    throw new Refused(token, this.#unknownName(text));
+    throw new ExpressionError(token, this.#unknownName(text));
   }
 
-  #call(token: Token & { type: 'word' }): Expression {
+  #call(token: ExpressionToken & { type: 'word' }): Expression {
     for (const arrow of this.#arrows) arrow.closed = false;
     const functions = this.#vocabulary.functions;
     if (!Object.hasOwn(functions, token.text))
-      throw new Refused(token, this.#unknownName(token.text));
+      throw new ExpressionError(token, this.#unknownName(token.text));
     const { min, max, usage } = functions[token.text] as (typeof functions)[string];
     const { args, to } = this.#args();
     if (args.length < min || args.length > max)
-      throw new Refused(token, { type: 'argument-count', name: token.text, min, max, usage });
+      throw new ExpressionError(token, {
+        type: 'argument-count',
+        name: token.text,
+        min,
+        max,
+        usage,
+      });
     return { type: 'call', name: token.text, args, from: token.from, to };
   }
 
-  #args(): { args: Argument[]; to: number } {
+  #args(): { args: ArgumentNode[]; to: number } {
     this.#take();
-    const args: Argument[] = [];
+    const args: ArgumentNode[] = [];
     while (!this.#isSign(')')) {
       if (this.#peek().type === 'end') this.#expect(')', 'parenthesis');
       if (args.length > 0) this.#expect(',', 'argument-comma');
@@ -265,9 +273,9 @@ class Parser {
   }
 
   /** An expression, or `name => expression`, or `(name) => expression`. */
-  #argument(): Argument {
+  #argument(): ArgumentNode {
     const at = this.#next;
-    const is = (k: number, type: Token['type'], text?: string) => {
+    const is = (k: number, type: ExpressionToken['type'], text?: string) => {
       const token = this.#tokens[at + k];
       return token?.type === type && (text === undefined || token.text === text);
     };
@@ -278,8 +286,8 @@ class Parser {
   }
 
   /** `at` is the position of its parameter, and `tokens` is how many tokens precede its body. */
-  #arrow(at: number, tokens: number): Arrow {
-    const name = this.#tokens[at] as Token;
+  #arrow(at: number, tokens: number): ArrowExpression {
+    const name = this.#tokens[at] as ExpressionToken;
     this.#next += tokens;
     const arrow = { parameter: name.text, closed: true };
     this.#arrows.push(arrow);
@@ -322,7 +330,7 @@ function unknownMethod(name: string): Mistake {
   return { type: 'unknown-method', name, known, near: closestWord(name, known) };
 }
 
-function strayMistake(token: Token): Mistake {
+function strayMistake(token: ExpressionToken): Mistake {
   if (token.type === 'end') return { type: 'incomplete' };
   if (token.type === 'text') return { type: 'misplaced', text: `'${token.value}'` };
   if (token.text === '=') return { type: 'assignment' };

@@ -1,9 +1,9 @@
 // The tokenizer for expressions: names, numbers, strings and operators, each with its position.
 
-import type { ExpressionProblem, Place } from './expression.ts';
-import { narrowed } from './full-width.ts';
+import type { ExpressionProblem, SourceSpan } from './expression.ts';
+import { toHalfWidth } from './full-width.ts';
 
-export type Token = Place &
+export type ExpressionToken = SourceSpan &
   (
     | { readonly type: 'word'; readonly text: string }
     | { readonly type: 'number'; readonly text: string; readonly value: number }
@@ -12,8 +12,8 @@ export type Token = Place &
     | { readonly type: 'end'; readonly text: string }
   );
 
-export type Tokens =
-  | { readonly ok: true; readonly tokens: readonly Token[] }
+export type TokenizeResult =
+  | { readonly ok: true; readonly tokens: readonly ExpressionToken[] }
   | { readonly ok: false; readonly problem: ExpressionProblem };
 
 /** Longest first. `===` and `!==` are read as `==` and `!=`, which are strict here. */
@@ -78,10 +78,10 @@ const SPACE = /\s+/y;
 const WORD = /[A-Za-z_$][A-Za-z0-9_$]*/y;
 const NUMBER = /(?:\d+\.\d+|\d+)(?![A-Za-z_$\d]|\.\d)/y;
 
-export function readTokens(text: string): Tokens {
-  const tokens: Token[] = [];
+export function readTokens(text: string): TokenizeResult {
+  const tokens: ExpressionToken[] = [];
   // Outside quotes, full-width punctuation and digits are treated as their ASCII equivalents.
-  const plain = narrowed(text);
+  const plain = toHalfWidth(text);
   let at = 0;
   const match = (pattern: RegExp): string | null => {
     pattern.lastIndex = at;
@@ -106,7 +106,7 @@ function nextToken(
   text: string,
   from: number,
   match: (pattern: RegExp) => string | null,
-): Token | ExpressionProblem {
+): ExpressionToken | ExpressionProblem {
   const word = match(WORD);
   if (word !== null) {
     const place = { from, to: from + word.length };
@@ -122,7 +122,7 @@ function nextToken(
   const quote = text[from];
   if (quote === "'" || quote === '"') return quoted(text, from, quote);
   if (quote !== undefined && '‘’‚“”„'.includes(quote)) return curly(text, from);
-  const ahead = narrowed(text.slice(from, from + LONGEST_SIGN));
+  const ahead = toHalfWidth(text.slice(from, from + LONGEST_SIGN));
   const sign = SIGNS.find((known) => ahead.startsWith(known));
   if (sign !== undefined)
     return { type: 'sign', text: SAME[sign] ?? sign, from, to: from + sign.length };
@@ -138,7 +138,7 @@ function nextToken(
 }
 
 /** Reads a string in curly quotes. Quotes around the whole expression are an error: they were meant for YAML or a shell. */
-function curly(text: string, from: number): Token | ExpressionProblem {
+function curly(text: string, from: number): ExpressionToken | ExpressionProblem {
   const [all = '', single, double] =
     /^(?:[‘’‚](.*?)[‘’'](?!\p{L})|[“”„](.*?)[“”"])/u.exec(text.slice(from)) ?? [];
   const value = single ?? double;
@@ -147,7 +147,7 @@ function curly(text: string, from: number): Token | ExpressionProblem {
   return { from, to: from + 1, mistake: { type: 'curly-quotes' } };
 }
 
-function quoted(text: string, from: number, quote: string): Token | ExpressionProblem {
+function quoted(text: string, from: number, quote: string): ExpressionToken | ExpressionProblem {
   let value = '';
   let at = from + 1;
   while (at < text.length) {

@@ -20,7 +20,7 @@ export interface ExpressionProblem {
   readonly mistake: Mistake;
 }
 
-export interface Place {
+export interface SourceSpan {
   readonly from: number;
   readonly to: number;
 }
@@ -42,18 +42,18 @@ export type BinaryOperator =
   | '||'
   | '??';
 
-export type Expression = Place &
+export type Expression = SourceSpan &
   (
     | { readonly type: 'literal'; readonly value: null | boolean | number | string }
     | { readonly type: 'list'; readonly items: readonly Expression[] }
     | { readonly type: 'name'; readonly name: string }
     | { readonly type: 'member'; readonly of: Expression; readonly field: string }
-    | { readonly type: 'call'; readonly name: string; readonly args: readonly Argument[] }
+    | { readonly type: 'call'; readonly name: string; readonly args: readonly ArgumentNode[] }
     | {
         readonly type: 'method';
         readonly of: Expression;
         readonly name: MethodName;
-        readonly args: readonly Argument[];
+        readonly args: readonly ArgumentNode[];
       }
     | { readonly type: 'unary'; readonly operator: UnaryOperator; readonly operand: Expression }
     | {
@@ -71,7 +71,7 @@ export type Expression = Place &
   );
 
 /** `entry => entry.term > 5`. Allowed only as the argument of a function that takes a predicate. */
-export interface Arrow extends Place {
+export interface ArrowExpression extends SourceSpan {
   readonly type: 'arrow';
   readonly parameter: string;
   readonly body: Expression;
@@ -79,7 +79,7 @@ export interface Arrow extends Place {
   readonly closed: boolean;
 }
 
-export type Argument = Expression | Arrow;
+export type ArgumentNode = Expression | ArrowExpression;
 
 /** The list methods, each with its minimum number of arguments. `at` and `includes` also work on strings. */
 export const METHODS = {
@@ -97,19 +97,19 @@ export const METHODS = {
 export type MethodName = keyof typeof METHODS;
 
 /** An arrow function, in the form in which it is passed to the vocabulary's functions. */
-export interface Predicate {
+export interface PredicateArg {
   readonly closed: boolean;
   /** The arrow function's syntax node. Its identity is stable, so it can be used as a cache key. */
-  readonly site: Arrow;
+  readonly site: ArrowExpression;
   test(value: Value): Value;
   /** Like `test`, but with a small separate budget, for callers that test many values once each. Only for closed predicates. */
   testAlone(value: Value): Value;
 }
 
-export type CallArgument = Value | Predicate;
+export type CallArgument = Value | PredicateArg;
 
-export const isPredicate = (value: CallArgument | undefined): value is Predicate =>
-  typeof value === 'object' && value !== null && typeof (value as Predicate).test === 'function';
+export const isPredicate = (value: CallArgument | undefined): value is PredicateArg =>
+  typeof value === 'object' && value !== null && typeof (value as PredicateArg).test === 'function';
 
 export interface VocabularyFunction {
   /** The call signature shown in messages and help, such as `region(id)`. */

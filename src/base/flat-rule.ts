@@ -4,11 +4,11 @@
 import { assert } from './assert.ts';
 import { closestWord } from './closest-word.ts';
 import { evaluate, isTrue } from './expression-interpreter.ts';
-import type { AnswerPlace, Mistake, RuleType } from './expression-mistake.ts';
-import { Refused, parseExpression } from './expression-parser.ts';
+import type { BooleanContext, Mistake, RuleType } from './expression-mistake.ts';
+import { ExpressionError, parseExpression } from './expression-parser.ts';
 import { readTokens } from './expression-tokens.ts';
 import type { Expression, ExpressionProblem, Value, Vocabulary } from './expression.ts';
-import { narrowed } from './full-width.ts';
+import { toHalfWidth } from './full-width.ts';
 
 export type FactValue = number | boolean | string | null;
 export type Facts = Readonly<Record<string, FactValue>>;
@@ -21,14 +21,14 @@ export interface FlatRule {
   readonly expression: Expression;
 }
 
-export type Compiled =
+export type CompileResult =
   | { readonly ok: true; readonly rule: FlatRule }
   | { readonly ok: false; readonly problem: ExpressionProblem };
 
 export const LONGEST_RULE = 500;
 
 /** Returns the compiled rule, or the first mistake and its position in `text`. */
-export function compileRule(text: string, types: FactTypes): Compiled {
+export function compileRule(text: string, types: FactTypes): CompileResult {
   if (text.length > LONGEST_RULE) {
     const mistake: Mistake = { type: 'rule-too-long', limit: LONGEST_RULE, length: text.length };
     return { ok: false, problem: { from: LONGEST_RULE, to: text.length, mistake } };
@@ -41,10 +41,10 @@ export function compileRule(text: string, types: FactTypes): Compiled {
     const { expression } = parsed;
     const type = typeOf(expression, types);
     if (type !== 'boolean')
-      throw new Refused(expression, { type: 'not-an-answer', place: 'rule', found: type });
+      throw new ExpressionError(expression, { type: 'not-an-answer', place: 'rule', found: type });
     return { ok: true, rule: { text, expression } };
   } catch (thrown) {
-    if (thrown instanceof Refused) return { ok: false, problem: thrown.problem };
+    if (thrown instanceof ExpressionError) return { ok: false, problem: thrown.problem };
     throw thrown;
   }
 }
@@ -61,11 +61,11 @@ export function parseCheckedRule(text: string): FlatRule {
 }
 
 /** Returns the rule's yes-or-no answer for these facts. */
-export const ruleSays = (rule: FlatRule, facts: Facts): boolean =>
-  isTrue(valueOf(rule.expression, facts));
+export const evaluateRule = (rule: FlatRule, facts: Facts): boolean =>
+  isTrue(evaluatePart(rule.expression, facts));
 
 /** Evaluates a subexpression of a compiled rule. Returns null if the evaluation fails. */
-export function valueOf(part: Expression, facts: Facts): Value {
+export function evaluatePart(part: Expression, facts: Facts): Value {
   const result = evaluate(part, vocabularyOf(facts));
   return result.ok ? result.value : null;
 }
@@ -100,7 +100,7 @@ function strayToken(text: string, names: readonly string[]): ExpressionProblem |
   if (!read.ok) {
     const { from, to } = read.problem;
     const written = text.charAt(from);
-    const sign = narrowed(written);
+    const sign = toHalfWidth(written);
     if (sign === '&' || sign === '|')
       return {
         from,
@@ -152,13 +152,13 @@ function typeOf(node: Expression, types: FactTypes): RuleType {
     case 'method': {
       const [wanted] = node.args;
       if (node.of.type !== 'list' || wanted === undefined || wanted.type === 'arrow')
-        throw new Refused(node, NOT_FLAT);
+        throw new ExpressionError(node, NOT_FLAT);
       const type = typeOf(wanted, types);
       for (const item of node.of.items) commonType(node, typeOf(item, types), type);
       return 'boolean';
     }
     default:
-      throw new Refused(node, NOT_FLAT);
+      throw new ExpressionError(node, NOT_FLAT);
   }
 }
 
@@ -192,27 +192,27 @@ function typeOfBinary(node: Expression & { type: 'binary' }, types: FactTypes): 
  * Checks that an operand of `&&` or `||` is a boolean. A nullable variable is also accepted, so that a rule can test it
  * for null, as in `lockStart && lockStart == myStart`.
  */
-function checkSide(node: Expression, type: RuleType, place: AnswerPlace): 'boolean' {
+function checkSide(node: Expression, type: RuleType, place: BooleanContext): 'boolean' {
   if (type === 'boolean' || (type === 'number or null' && node.type === 'name')) return 'boolean';
-  throw new Refused(node, { type: 'not-an-answer', place, found: type });
+  throw new ExpressionError(node, { type: 'not-an-answer', place, found: type });
 }
 
 /** Checks that `node` can be a condition. Numbers are allowed, so `!votedFor` is valid. Both 0 and null are false. */
-function asCondition(node: Expression, types: FactTypes, place: AnswerPlace): 'boolean' {
+function asCondition(node: Expression, types: FactTypes, place: BooleanContext): 'boolean' {
   const type = typeOf(node, types);
   if (type === 'boolean' || isNumeric(type)) return 'boolean';
-  throw new Refused(node, { type: 'not-an-answer', place, found: type });
+  throw new ExpressionError(node, { type: 'not-an-answer', place, found: type });
 }
 
 function asNumber(node: Expression, types: FactTypes, operator: string): RuleType {
   const type = typeOf(node, types);
   if (isNumeric(type)) return type;
   const isChain = node.type === 'binary' && /[<>]/.test(node.operator);
-  throw new Refused(node, { type: 'not-numeric', operator, found: type, isChain });
+  throw new ExpressionError(node, { type: 'not-numeric', operator, found: type, isChain });
 }
 
 function commonType(node: Expression, a: RuleType, b: RuleType): RuleType {
   if (a === b) return a;
   if ([a, b].every((type) => type === 'null' || isNumeric(type))) return 'number or null';
-  throw new Refused(node, { type: 'mixed-types', left: a, right: b });
+  throw new ExpressionError(node, { type: 'mixed-types', left: a, right: b });
 }

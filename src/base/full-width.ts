@@ -16,7 +16,7 @@ const FULL_WIDTH = /[！-～。、《》【】￥]/g;
 const SHIFT = 0xfee0;
 
 /** The result has the same length, so positions in the text remain valid. */
-export const narrowed = (text: string): string =>
+export const toHalfWidth = (text: string): string =>
   text.replace(
     FULL_WIDTH,
     (char) => OTHERS[char] ?? String.fromCharCode(char.charCodeAt(0) - SHIFT),

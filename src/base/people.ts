@@ -11,7 +11,7 @@ export const PEOPLE: readonly string[] = `
   .split(/\s+/);
 
 /** Returns the split keys that divide the names into `parts` groups of about equal size. */
-export const evenBorders = (parts: number): string[] =>
+export const evenSplitKeys = (parts: number): string[] =>
   Array.from(
     { length: parts - 1 },
     (_, i) => PEOPLE[Math.round(((i + 1) * PEOPLE.length) / parts)]!,

@@ -11,13 +11,13 @@ export type Plain =
   | { readonly [key: string]: Plain };
 
 /** Deeper nesting could overflow the stack in code that traverses the data. */
-const DEEPEST = 100;
+const MAX_DEPTH = 100;
 
 /** Whether the value is canonical plain data. */
 export function isPlain(value: unknown, depth = 0): value is Plain {
   if (value === null || typeof value === 'boolean' || typeof value === 'string') return true;
   if (typeof value === 'number') return Number.isSafeInteger(value);
-  if (typeof value !== 'object' || depth === DEEPEST) return false;
+  if (typeof value !== 'object' || depth === MAX_DEPTH) return false;
   if (Array.isArray(value)) return value.every((item) => isPlain(item, depth + 1));
   if (Object.getPrototypeOf(value) !== Object.prototype) return false;
   return Object.values(value).every((field) => isPlain(field, depth + 1));

@@ -26,7 +26,7 @@ export function newRng(seed: number, owner: string): Rng {
 }
 
 /** Hands out streams under one seed, and can restart all of them under another. */
-export class Streams {
+export class RngStreams {
   #seed: number;
   readonly #byOwner = new Map<string, Rng>();
 
@@ -70,7 +70,7 @@ export function between(rng: Rng, low: number, high: number): number {
 }
 
 /** Returns true with a probability of `perMillion` in a million. */
-export function luck(rng: Rng, perMillion: number): boolean {
+export function chance(rng: Rng, perMillion: number): boolean {
   return below(rng, 1_000_000) < perMillion;
 }
 

@@ -17,7 +17,7 @@ export const quantile = (sorted: readonly number[], percent: number): number | n
   sorted[Math.ceil((percent * sorted.length) / 100) - 1] ?? null;
 
 /** Returns `list` itself if it is sorted. Lists of peers and stores nearly always are, and sorting has a high fixed cost. */
-export function inOrder<T>(list: T[], compare: (a: T, b: T) => number): T[] {
+export function ensureSorted<T>(list: T[], compare: (a: T, b: T) => number): T[] {
   for (let i = 1; i < list.length; i++)
     if (compare(list[i - 1] as T, list[i] as T) > 0) return list.toSorted(compare);
   return list;
@@ -27,5 +27,5 @@ export function inOrder<T>(list: T[], compare: (a: T, b: T) => number): T[] {
 export function ascending(numbers: Iterable<number>): number[] {
   const distinct: number[] = [];
   for (const each of numbers) if (!distinct.includes(each)) distinct.push(each);
-  return inOrder(distinct, (a, b) => a - b);
+  return ensureSorted(distinct, (a, b) => a - b);
 }

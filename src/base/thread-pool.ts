@@ -33,7 +33,7 @@ export class Canceled extends Error {
   override readonly name = 'Canceled';
 }
 
-interface Order {
+interface QueuedJob {
   readonly kind: string;
   readonly job: unknown;
   readonly resolve: (result: never) => void;
@@ -44,9 +44,9 @@ export class ThreadPool<Jobs extends JobTable> implements Pool<Jobs> {
   readonly size: number;
   readonly #start: () => Promise<PoolThread>;
   readonly #idle: Promise<PoolThread>[] = [];
-  readonly #busy = new Map<Order, Promise<PoolThread>>();
+  readonly #busy = new Map<QueuedJob, Promise<PoolThread>>();
   /** This queue stays short, because callers wait for their results before submitting many more jobs. */
-  readonly #waiting: Order[] = [];
+  readonly #waiting: QueuedJob[] = [];
 
   constructor(size: number, start: () => Promise<PoolThread>) {
     this.size = size;
@@ -92,7 +92,7 @@ export class ThreadPool<Jobs extends JobTable> implements Pool<Jobs> {
     if (order !== undefined) void this.#carryOut(order, this.#idle.pop() ?? this.#start());
   }
 
-  async #carryOut(order: Order, thread: Promise<PoolThread>): Promise<void> {
+  async #carryOut(order: QueuedJob, thread: Promise<PoolThread>): Promise<void> {
     this.#busy.set(order, thread);
     try {
       order.resolve((await (await thread).work(order.kind, order.job)) as never);

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
-import { BREAKING_ORDER, LOCKING_FIX, OWN_PUZZLE } from '../testing/fixtures/own-puzzle.ts';
+import { BREAKING_ORDER, LOCKING_FIX, CUSTOM_PUZZLE } from '../testing/fixtures/custom-puzzle.ts';
 import { handInFile } from '../testing/fixtures/workshop-class.ts';
 import { assignmentIn, gradeAnything, printLink } from './course.ts';
 
@@ -18,7 +18,7 @@ function saved(name: string, text: string): string {
 }
 
 function weekWith(changes: object): string {
-  saved('likes.json', JSON.stringify({ ...OWN_PUZZLE, ...changes }));
+  saved('likes.json', JSON.stringify({ ...CUSTOM_PUZZLE, ...changes }));
   const tasks = '[{ puzzle: likes.json }, { puzzle: last-seat }]';
   return saved('week.yaml', `{ format: loom-assignment/1, id: w, title: Week, tasks: ${tasks} }`);
 }

@@ -2,11 +2,11 @@
 // draws.
 
 import type { CDPSession } from 'playwright';
-import type { Stage } from '../package/stage.ts';
+import type { DemoStage } from '../package/stage.ts';
 import { FRAME_MS, MOTION_MS, Take } from '../package/take.ts';
 import { ExitError } from './exit-error.ts';
-import type { Picture, Size } from './film-files.ts';
-import type { Progress } from './progress.ts';
+import type { CapturedPicture, FilmSize } from './film-files.ts';
+import type { TerminalProgress } from './progress.ts';
 
 const QUALITY = 90;
 
@@ -18,7 +18,7 @@ export class Stopwatch extends Take {
     return Math.round(this.#frames * FRAME_MS);
   }
 
-  override async begin({ look }: Stage): Promise<void> {
+  override async begin({ look }: DemoStage): Promise<void> {
     if (!look.exact) throw new Error('--dry-run needs open(query, { exact: true }).');
   }
 
@@ -26,22 +26,22 @@ export class Stopwatch extends Take {
     this.#frames++;
   }
 
-  override async hold(_stage: Stage, ms: number): Promise<void> {
+  override async hold(_stage: DemoStage, ms: number): Promise<void> {
     this.#frames += Math.round(ms / FRAME_MS);
   }
 }
 
 export class Camera extends Take {
-  readonly pictures: Picture[] = [];
-  readonly #size: Size;
-  readonly #progress: Progress;
-  #stage: Stage | null = null;
+  readonly pictures: CapturedPicture[] = [];
+  readonly #size: FilmSize;
+  readonly #progress: TerminalProgress;
+  #stage: DemoStage | null = null;
   /** Set only for an exact film. */
   #devtools: CDPSession | null = null;
   #isSkipping = false;
   #skippedMs = 0;
 
-  constructor(size: Size, progress: Progress) {
+  constructor(size: FilmSize, progress: TerminalProgress) {
     super();
     this.#size = size;
     this.#progress = progress;
@@ -52,7 +52,7 @@ export class Camera extends Take {
     return Math.round(this.pictures.length * FRAME_MS);
   }
 
-  override async begin(stage: Stage): Promise<void> {
+  override async begin(stage: DemoStage): Promise<void> {
     const { page, look } = stage;
     const before = this.#stage;
     if (before !== null && before.look.exact !== look.exact)
@@ -69,7 +69,7 @@ export class Camera extends Take {
     }
   }
 
-  override async frame(stage: Stage): Promise<void> {
+  override async frame(stage: DemoStage): Promise<void> {
     if (this.#devtools === null) return super.frame(stage);
     await stage.remote('drawFrame', FRAME_MS);
     // Playwright's own screenshot prepares the page again each time, which is too slow for a thousand frames.
@@ -82,7 +82,7 @@ export class Camera extends Take {
     return this.#keep(Buffer.from(data, 'base64'));
   }
 
-  override async hold(stage: Stage, ms: number): Promise<void> {
+  override async hold(stage: DemoStage, ms: number): Promise<void> {
     if (!stage.look.exact) {
       // The browser drops pictures that follow each other closely, and a still page sends no later one.
       await this.#shoot(stage);
@@ -98,7 +98,7 @@ export class Camera extends Take {
   }
 
   /** An animation takes its start time from its first frame, so it needs two. */
-  override async finishMotion(stage: Stage): Promise<void> {
+  override async finishMotion(stage: DemoStage): Promise<void> {
     await stage.remote('drawFrame', MOTION_MS);
     await stage.remote('drawFrame', MOTION_MS);
   }
@@ -116,7 +116,7 @@ export class Camera extends Take {
   }
 
   /** Takes the last picture, and returns the stage that it shows. */
-  async end(): Promise<Stage> {
+  async end(): Promise<DemoStage> {
     const stage = this.#stage;
     if (stage === null)
       throw new ExitError(1, "The film is empty. Begin it with: await demo.open('?seed=7')");
@@ -128,7 +128,7 @@ export class Camera extends Take {
     return stage;
   }
 
-  async #shoot({ page }: Stage): Promise<void> {
+  async #shoot({ page }: DemoStage): Promise<void> {
     this.#keep(await page.screenshot({ type: 'jpeg', quality: QUALITY }));
   }
 

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { strFromU8, strToU8, unzipSync } from 'fflate';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { must } from '../base/assert.ts';
-import { checkTask, judgesOf } from '../grading/judges.ts';
+import { checkTask, judgesOf } from '../grading/task-judges.ts';
 import { readTable } from '../grading/files/table.ts';
 import { readBody } from '../lab/recording/link-body.ts';
 import { caseLostWrite } from '../lessons/challenges/case-lost-write.ts';
@@ -23,17 +23,22 @@ import {
   type Assignment,
   type ChallengeTask,
 } from '../grading/assignment.ts';
-import { concernWords } from '../grading/concern.ts';
-import { briefWords } from '../grading/diagnosis-words.ts';
+import { reviewWords } from '../grading/review-notes.ts';
+import { diagnosisLabel } from '../grading/diagnosis-words.ts';
 import { gradebookOf, type Gradebook } from '../grading/gradebook.ts';
-import { Marker, questionsOf, wordedQuestions, type Judges } from '../grading/marks.ts';
+import {
+  WorkGrader,
+  questionsOf,
+  wordedQuestions,
+  type TaskJudges,
+} from '../grading/work-grader.ts';
 import { nameKey, seedFor } from '../grading/names.ts';
 import { readRoster } from '../grading/roster.ts';
 import { scormPackage } from '../grading/scorm.ts';
-import { emptySheet, packSheet, scoreOf, unpackSheet, withWork } from '../grading/sheet.ts';
+import { emptySheet, packSheet, scoreOf, unpackSheet, withWork } from '../grading/score-sheet.ts';
 import { gradebookCsv } from '../grading/tables.ts';
 import { tallyOf } from '../grading/tally.ts';
-import { readWork, type Work } from '../grading/work.ts';
+import { readWork, type StudentWork } from '../grading/work.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { readSceneLink, writeSceneLink } from '../scenes/scene-link.ts';
 import {
@@ -42,7 +47,7 @@ import {
   generateClass,
   linkOf,
   misjudged,
-  type Student,
+  type GeneratedStudent,
 } from '../testing/fixtures/class.ts';
 import { entriesOf, markerOf } from '../testing/fixtures/graded.ts';
 import { checkAny, gradeAnything, gradeClass } from './course.ts';
@@ -62,8 +67,8 @@ const own = assignmentWith([
 ]);
 const challengeOf = ({ tasks }: Assignment) => tasks[0] as ChallengeTask;
 
-let students: Student[];
-let zoe: Work;
+let students: GeneratedStudent[];
+let zoe: StudentWork;
 
 beforeAll(async () => {
   students = await generateClass(week, { size: 12, every: 1 });
@@ -79,10 +84,11 @@ const marked = (
   assignment: Assignment,
   texts: Record<string, string>,
   judges = judgesOf(__BUILD_ID__),
-) => entriesOf(assignment === week ? weekMarker : new Marker(assignment, LIBRARY, judges), texts);
+) =>
+  entriesOf(assignment === week ? weekMarker : new WorkGrader(assignment, LIBRARY, judges), texts);
 
 const looksIn = ({ looks, short }: Gradebook) =>
-  looks.map(({ concern }) => concernWords(concern, short));
+  looks.map(({ concern }) => reviewWords(concern, short));
 const titlesIn = (book: Gradebook) => looksIn(book).map(({ title }) => title);
 
 test('a link for students has no solution, wrong way, reason or hidden answer, and still plays', async () => {
@@ -320,7 +326,7 @@ test('files are named after the title', () => {
 
 test('equal rules are judged once, and answers are counted for each question', async () => {
   const mixed = assignmentWith([{ rule: 1 }, { lesson: 'case-lost-write' }]);
-  const rule = vi.fn<Judges['rule']>(async (task, text) =>
+  const rule = vi.fn<TaskJudges['rule']>(async (task, text) =>
     text.includes('myindex') ? judgesOf('').rule(task, text) : { verdict: 'unsafe', note: '' },
   );
   const linkWith = (by: string, text: string, who: string | null) =>
@@ -345,7 +351,7 @@ test('equal rules are judged once, and answers are counted for each question', a
   expect(rule).toHaveBeenCalledTimes(2);
   expect(
     book.rows.map(({ cells }) =>
-      cells.map(({ best }) => best && briefWords(best.diagnosis, book.short)).join(),
+      cells.map(({ best }) => best && diagnosisLabel(best.diagnosis, book.short)).join(),
     ),
   ).toEqual(['unsafe,1 of 1 right', 'unsafe,0 of 1 right', 'a mistake,0 of 1 right']);
   const lesson = mixed.tasks[1] as ChallengeTask;

@@ -3,7 +3,7 @@
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { checkTask, judgesOf } from '../grading/judges.ts';
+import { checkTask, judgesOf } from '../grading/task-judges.ts';
 import { collect } from '../grading/files/collect.ts';
 import { FILE_BYTES_MAX, SCENE_BYTES_MAX } from '../lab/recording/limits.ts';
 import { LIBRARY } from '../lessons/library.ts';
@@ -11,7 +11,7 @@ import { hasTestedSeeds } from '../lessons/plan-copies.ts';
 import { meetingNamed, PLAN_IDS, type Meeting } from '../lessons/plans.ts';
 import { assignmentOf, plannedRevisions } from '../lessons/schedule.ts';
 import { builtPage } from '../package/built-page.ts';
-import { plural, withStop } from '../projections/state/format.ts';
+import { plural, withPeriod } from '../projections/state/format.ts';
 import { isAssignmentText, writeAssignmentLink } from '../grading/assignment-link.ts';
 import { readAssignmentText } from '../grading/assignment-text.ts';
 import {
@@ -22,24 +22,24 @@ import {
   type Assignment,
 } from '../grading/assignment.ts';
 import { readClassAssignment } from '../grading/class-assignment.ts';
-import type { Entry } from '../grading/entry.ts';
+import type { GradeEntry } from '../grading/entry.ts';
 import { isClassFile } from '../grading/files/markup.ts';
 import { gradebookOf, type Gradebook } from '../grading/gradebook.ts';
-import { Marker } from '../grading/marks.ts';
+import { WorkGrader } from '../grading/work-grader.ts';
 import { readRosterFile } from '../grading/roster-file.ts';
 import { isSummary, type Student } from '../grading/roster.ts';
 import { scormPackage } from '../grading/scorm.ts';
 import { listCsv, listSpreadsheet } from '../grading/hand-in-list.ts';
 import { gradebookCsv, resultsCsv } from '../grading/tables.ts';
 import { ExitError, orExit, readOptions } from './exit-error.ts';
-import { readGiven } from './give.ts';
-import { listSummary, looksSummary } from './grade-summary.ts';
+import { parseGiveOptions } from './give-option.ts';
+import { listSummary, reviewSummary } from './grade-summary.ts';
 import { say } from './program.ts';
-import { Progress } from './progress.ts';
+import { TerminalProgress } from './progress.ts';
 import { readLimited, type Decode } from './read-file.ts';
-import { givenRoster, prepareReturn, type GivenRoster } from './roster.ts';
+import { parseRoster, prepareReturn, type ParsedRoster } from './roster.ts';
 import { checkFiles, labelOf, sceneNamed } from './scenes.ts';
-import { sourcesUnder } from './sources.ts';
+import { sourcesUnder } from './submission-files.ts';
 
 function textOf(file: string, max?: number, decode?: Decode): string {
   let read: ReturnType<typeof readLimited>;
@@ -91,9 +91,9 @@ export function assignmentIn(file: string): Assignment {
   return read.assignment;
 }
 
-function rosterIn(file: string | undefined, names?: string, headings?: string): GivenRoster {
+function rosterIn(file: string | undefined, names?: string, headings?: string): ParsedRoster {
   if (file !== undefined)
-    return givenRoster(file, textOf(file, FILE_BYTES_MAX, readRosterFile), names, headings);
+    return parseRoster(file, textOf(file, FILE_BYTES_MAX, readRosterFile), names, headings);
   if ((names ?? headings) !== undefined)
     throw new ExitError(2, '--names and --headings need --roster FILE.');
   return { students: [], table: null };
@@ -105,7 +105,7 @@ export async function checkTasks(
   roster: readonly Student[],
   print?: (line: string) => void,
 ): Promise<void> {
-  const progress = new Progress();
+  const progress = new TerminalProgress();
   const names = roster.filter((row) => !isSummary(row)).map(({ name }) => name);
   const wrong: string[] = [];
   for (const task of assignment.tasks) {
@@ -120,7 +120,7 @@ export async function checkTasks(
         : finding.says;
       print?.(`  ${labelOf(finding)} ${task.id}: ${says}`);
       if (finding.isAdvice && !print) process.stderr.write(`${task.id}: ${says}\n`);
-      if (!ok) wrong.push(`${task.id}: ${withStop(says)}`);
+      if (!ok) wrong.push(`${task.id}: ${withPeriod(says)}`);
     }
   }
   if (wrong.length === 0) return;
@@ -202,10 +202,10 @@ export async function gradeClass(
   roster: readonly Student[],
   { given = [], earlier = [] }: { given?: readonly string[]; earlier?: readonly Assignment[] } = {},
 ): Promise<Gradebook> {
-  const progress = new Progress();
-  const entries: Entry[] = [];
+  const progress = new TerminalProgress();
+  const entries: GradeEntry[] = [];
   const showProgress = () => progress.show(() => `Checking hand-in ${entries.length + 1}`);
-  const marker = new Marker(assignment, LIBRARY, judgesOf(__BUILD_ID__, showProgress), earlier);
+  const marker = new WorkGrader(assignment, LIBRARY, judgesOf(__BUILD_ID__, showProgress), earlier);
   for await (const submission of collect(sourcesUnder(place))) {
     showProgress();
     entries.push({ ...(await marker.check(submission)), work: null });
@@ -214,7 +214,7 @@ export async function gradeClass(
   if (entries.length === 0) throw new ExitError(2, `${place} is empty.`);
   const book = gradebookOf(assignment, entries, roster);
   if (given.length === 0) return book;
-  return gradebookOf(assignment, entries, roster, readGiven(given, book));
+  return gradebookOf(assignment, entries, roster, parseGiveOptions(given, book));
 }
 
 const GRADE_OPTIONS = {
@@ -266,7 +266,7 @@ export async function gradeAnything(args: string[]): Promise<void> {
   });
   if (!isList) process.stdout.write(resultsCsv(book));
   else if (out === undefined) process.stdout.write(listCsv(book));
-  process.stderr.write(`${isList ? listSummary(book) : looksSummary(book)}\n`);
+  process.stderr.write(`${isList ? listSummary(book) : reviewSummary(book)}\n`);
   if (out !== undefined) await save(out, isList ? listSpreadsheet(book) : gradebookCsv(book));
   if (back === undefined || fill === null) return;
   const { csv, notes } = fill(book);

@@ -3,29 +3,29 @@
 import { Consequences } from '../projections/explanations/triggers/consequences.ts';
 import { listRecord, newEventList } from '../projections/explanations/events/event-list.ts';
 import { clock } from '../projections/state/format.ts';
-import { lineText, type Line } from '../projections/topics/wording/line.ts';
+import { lineText, type ListLine } from '../projections/topics/wording/line.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import type { Lab } from '../lab/lab.ts';
+import type { ClusterLab } from '../lab/lab.ts';
 import type { RunAnswer } from '../lab/verbs/answers.ts';
 import { RecordNumbers } from '../projections/explanations/triggers/record-numbers.ts';
 
-interface Open {
+interface TrackedCommand {
   readonly record: number;
   readonly line: string;
   readonly what: Consequences;
   /** Whether to print the command's own event line. It says more than what was typed, except for client operations. */
   readonly tellsOwn: boolean;
   /** The number of lines printed so far. */
-  told: number;
+  printed: number;
 }
 
 export class EffectPrinter {
   readonly #list = newEventList();
   readonly #numbers = new RecordNumbers();
-  #open: Open[] = [];
+  #open: TrackedCommand[] = [];
 
   /** Call this before the lab folds the record, because lines describe the world before it. */
-  take({ world }: Lab, record: JournalRecord): void {
+  take({ world }: ClusterLab, record: JournalRecord): void {
     this.#numbers.take(record);
     listRecord(this.#list, world, record);
   }
@@ -37,25 +37,25 @@ export class EffectPrinter {
       line,
       tellsOwn: op === null,
       what: new Consequences(record),
-      told: 0,
+      printed: 0,
     });
   }
 
   /** Returns the tracked commands' new effects since the last call, in journal order. */
-  news({ journal }: Lab): string[] {
+  news({ journal }: ClusterLab): string[] {
     const [oldest] = this.#open;
     if (oldest === undefined) return [];
-    const told = {
+    const context = {
       lines: this.#list.lines,
       numbers: this.#numbers,
       kept: journal.since(oldest.record),
     };
     const found = this.#open.flatMap((open) => {
-      open.what.look(told);
+      open.what.look(context);
       const { own, lines } = open.what;
-      const fresh = [...(open.tellsOwn && own !== null ? [own] : []), ...lines].slice(open.told);
-      open.told += fresh.length;
-      return fresh.map((line): [Line, string] => [line, open.line]);
+      const fresh = [...(open.tellsOwn && own !== null ? [own] : []), ...lines].slice(open.printed);
+      open.printed += fresh.length;
+      return fresh.map((line): [ListLine, string] => [line, open.line]);
     });
     this.#open = this.#open.filter(({ what }) => !what.done);
     return found

@@ -20,7 +20,7 @@ import {
   readExperimentText,
   writeExperimentText,
 } from '../experiments/experiment-text.ts';
-import type { Experiment, Run } from '../experiments/experiment.ts';
+import type { Experiment, ExperimentRun } from '../experiments/experiment.ts';
 import { findingsOf } from '../experiments/findings.ts';
 import { recordRun } from '../experiments/play-run.ts';
 import { summarize } from '../experiments/results.ts';
@@ -29,10 +29,10 @@ import { failureWords, measureWords } from '../experiments/value-words.ts';
 import { builtInExperiment, EXPERIMENT_IDS } from '../lessons/experiments/all.ts';
 import { commas, suggestion } from '../projections/state/format.ts';
 import { textOfParts } from '../projections/topics/wording/line.ts';
-import type { Finding } from '../scenes/scene-warnings.ts';
+import type { SceneFinding } from '../scenes/scene-warnings.ts';
 import { ExitError, orRefuse } from './exit-error.ts';
 import { say, wholeNumber } from './program.ts';
-import { Progress } from './progress.ts';
+import { TerminalProgress } from './progress.ts';
 import { readAuthored } from './read-file.ts';
 import { ensureWritable, writeOut } from './write-file.ts';
 import { jobCount, withThreads } from './threads.ts';
@@ -104,9 +104,9 @@ function withSeedsOption(experiment: Experiment, option: string | undefined): Ex
   return read.experiment;
 }
 
-async function runWithProgress(experiment: Experiment, jobs: number): Promise<Run[]> {
+async function runWithProgress(experiment: Experiment, jobs: number): Promise<ExperimentRun[]> {
   for (const line of unusedValueLines(experiment)) process.stderr.write(`${line}\n`);
-  const progress = new Progress();
+  const progress = new TerminalProgress();
   const onProgress = (done: number, total: number): void =>
     progress.show(() => `${commas(done)} of ${commas(total)} runs`);
   const runs = await withThreads(jobs, (threads) =>
@@ -116,7 +116,7 @@ async function runWithProgress(experiment: Experiment, jobs: number): Promise<Ru
   return runs;
 }
 
-function printResults(experiment: Experiment, runs: readonly Run[]): void {
+function printResults(experiment: Experiment, runs: readonly ExperimentRun[]): void {
   const rows = tableOf(experiment, runs);
   const widthOf = (column: number): number =>
     Math.max(...rows.map((row) => row[column]?.length ?? 0));
@@ -137,7 +137,7 @@ function printResults(experiment: Experiment, runs: readonly Run[]): void {
   say(lines.join('\n').replaceAll('\u00A0', ' '));
 }
 
-function tableOf(experiment: Experiment, runs: readonly Run[]): string[][] {
+function tableOf(experiment: Experiment, runs: readonly ExperimentRun[]): string[][] {
   const { points, theories } = experiment;
   const [measure] = experiment.measures;
   const shown = (value: number | null | undefined): string =>
@@ -177,7 +177,7 @@ async function printRecording(experiment: Experiment, row: string): Promise<void
 }
 
 /** This is the part of `loom check` for experiments. It returns null if the name means something else. */
-export async function experimentChecks(name: string): Promise<Finding[] | null> {
+export async function experimentChecks(name: string): Promise<SceneFinding[] | null> {
   // Standard input can be read only once, and may hold a scene.
   const file = name === '-' ? null : readAuthored(name);
   const isExperiment =

@@ -5,12 +5,12 @@ import { Diagram } from '../projections/pictures/spacetime/diagram.ts';
 import { mermaidOf } from '../projections/pictures/spacetime/mermaid.ts';
 import { TraceWriter } from '../projections/pictures/spacetime/perfetto.ts';
 import type { World } from '../projections/state/world.ts';
-import type { Span } from '../projections/topics/journal/search.ts';
+import type { Interval } from '../projections/topics/journal/search.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { ExitError } from './exit-error.ts';
 
-interface Wanted {
+interface ExportOptions {
   readonly mermaid?: string | undefined;
   readonly perfetto?: string | undefined;
   readonly range?: string | undefined;
@@ -19,7 +19,7 @@ interface Wanted {
 const SECONDS = String.raw`(\d*\.?\d+)?s?`;
 const RANGE = new RegExp(`^${SECONDS}\\.\\.${SECONDS}$`);
 
-function readRange({ range, mermaid }: Wanted): Span {
+function readRange({ range, mermaid }: ExportOptions): Interval {
   if (range === undefined) return { from: 0, to: Infinity };
   if (mermaid === undefined) throw new ExitError(2, '--range needs --mermaid FILE.');
   const match = RANGE.exec(range);
@@ -36,19 +36,19 @@ function readRange({ range, mermaid }: Wanted): Span {
 
 /** `open` opens a file for writing. That happens at once, so a wrong path is reported before a long run. */
 export class Exports {
-  readonly #range: Span;
+  readonly #range: Interval;
   readonly #mermaid: { readonly file: number; readonly diagram: Diagram } | null = null;
   readonly #perfetto: { readonly file: number; readonly trace: TraceWriter } | null = null;
   #reached: Micros = 0;
 
-  constructor(wanted: Wanted, open: (file: string) => number) {
-    const { from, to } = (this.#range = readRange(wanted));
-    if (wanted.mermaid !== undefined) {
+  constructor(options: ExportOptions, open: (file: string) => number) {
+    const { from, to } = (this.#range = readRange(options));
+    if (options.mermaid !== undefined) {
       const diagram = new Diagram(({ at }) => from <= at && at <= to);
-      this.#mermaid = { file: open(wanted.mermaid), diagram };
+      this.#mermaid = { file: open(options.mermaid), diagram };
     }
-    if (wanted.perfetto !== undefined) {
-      const file = open(wanted.perfetto);
+    if (options.perfetto !== undefined) {
+      const file = open(options.perfetto);
       this.#perfetto = { file, trace: new TraceWriter((text) => writeFileSync(file, text)) };
     }
   }

@@ -10,34 +10,34 @@ import { paletteFilter, runFfmpeg } from './ffmpeg.ts';
 import { draftOf } from './write-file.ts';
 
 /** All times are milliseconds from the film's start. */
-export interface Picture {
+export interface CapturedPicture {
   readonly data: Buffer;
   readonly at: number;
 }
 
 export interface Footage extends Pick<Demo, 'chapters' | 'captions'> {
-  readonly pictures: readonly Picture[];
+  readonly pictures: readonly CapturedPicture[];
   readonly length: number;
   /** Whether there is one picture for each frame. */
   readonly isExact: boolean;
 }
 
-export interface Size {
+export interface FilmSize {
   readonly width: number;
   readonly height: number;
 }
 
-export interface Output {
+export interface FilmOutput {
   /** An absolute path without an extension. */
   readonly to: string;
   readonly format: 'mp4' | 'gif';
-  readonly size: Size;
+  readonly size: FilmSize;
   readonly cropsBand: boolean;
   readonly keepsPictures: boolean;
 }
 
 /** Returns a message for the user. If no video is produced, the pictures are always kept. */
-export function saveFilm(footage: Footage, output: Output): string {
+export function saveFilm(footage: Footage, output: FilmOutput): string {
   const { pictures, length, isExact } = footage;
   const { to, format } = output;
   const folder = `${to}-pictures`;
@@ -88,7 +88,7 @@ function removeOwnFiles(folder: string): void {
 }
 
 /** A GIF stores only the pixels that change, so it stays small with few colors and no dithering. */
-function filtersOf({ format, size, cropsBand }: Output, isExact: boolean): string {
+function filtersOf({ format, size, cropsBand }: FilmOutput, isExact: boolean): string {
   const picture = cropsBand
     ? `crop=${PICTURE_SIZE.width}:${PICTURE_SIZE.height}:0:0`
     : `scale=${size.width}:${size.height},setsar=1`;

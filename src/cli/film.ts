@@ -13,12 +13,12 @@ import { serveFolder } from '../package/server.ts';
 import { STAGE_SIZE } from '../package/stage.ts';
 import { Camera, Stopwatch } from './camera.ts';
 import { ExitError, orExit, readOptions } from './exit-error.ts';
-import { saveFilm, type Output, type Size } from './film-files.ts';
+import { saveFilm, type FilmOutput, type FilmSize } from './film-files.ts';
 import { film as fourActs } from './films/four-acts.film.mjs';
 import { film as killTheLeader } from './films/kill-the-leader.film.mjs';
 import { film as nothingIsLost } from './films/nothing-is-lost.film.mjs';
 import { say } from './program.ts';
-import { Progress } from './progress.ts';
+import { TerminalProgress } from './progress.ts';
 import { sceneNamed } from './scenes.ts';
 
 type Script = (demo: Demo) => Promise<void>;
@@ -58,22 +58,22 @@ const OPTIONS = {
 const WHICH = `Name a film (${NAMES}), a lesson, or the file of either.`;
 
 export async function makeFilm(args: string[]): Promise<void> {
-  const given = readOptions(args, OPTIONS, { usage: FILM_USAGE, which: WHICH });
-  const { name, at, theme = 'light' } = given;
-  const pace = Number(given.pace ?? 1);
-  if (!(pace > 0)) throw new ExitError(2, `--pace must be a number above 0, not ${given.pace}.`);
+  const options = readOptions(args, OPTIONS, { usage: FILM_USAGE, which: WHICH });
+  const { name, at, theme = 'light' } = options;
+  const pace = Number(options.pace ?? 1);
+  if (!(pace > 0)) throw new ExitError(2, `--pace must be a number above 0, not ${options.pace}.`);
   if (at !== undefined && !(/^https?:/i.test(at) && URL.canParse(at)))
     throw new ExitError(2, `--at must be an address such as http://localhost:4173/, not ${at}.`);
   if (theme !== 'light' && theme !== 'dark')
     throw new ExitError(2, `--theme must be light or dark, not ${theme}.`);
-  const fills = given.size !== undefined;
-  const size = given.size === undefined ? STAGE_SIZE : readSize(given.size);
+  const fills = options.size !== undefined;
+  const size = options.size === undefined ? STAGE_SIZE : readSize(options.size);
   const script = await scriptNamed(name);
   const stem = basename(name).replace(/(\.film)?\.(m?[jt]s|ya?ml|json)$/i, '');
-  const to = resolve(given.to ?? join('films', stem));
+  const to = resolve(options.to ?? join('films', stem));
 
   const browser = await launchChromium();
-  const progress = new Progress();
+  const progress = new TerminalProgress();
   let served = null;
   try {
     served = at === undefined ? await serveFolder(await orExit(builtPage)) : null;
@@ -82,7 +82,7 @@ export async function makeFilm(args: string[]): Promise<void> {
       colorScheme: theme,
       serviceWorkers: 'block',
     });
-    const take = given['dry-run'] ? new Stopwatch() : new Camera(size, progress);
+    const take = options['dry-run'] ? new Stopwatch() : new Camera(size, progress);
     const demo = new Demo(page, served?.address ?? at ?? '', pace, {
       take,
       fills,
@@ -99,12 +99,12 @@ export async function makeFilm(args: string[]): Promise<void> {
       length: take.now(),
       isExact: look.exact,
     };
-    const output: Output = {
+    const output: FilmOutput = {
       to,
       size,
-      format: given.gif ? 'gif' : 'mp4',
-      cropsBand: given.gif === true && look.captions && captions.length === 0 && !fills,
-      keepsPictures: !given['no-pictures'],
+      format: options.gif ? 'gif' : 'mp4',
+      cropsBand: options.gif === true && look.captions && captions.length === 0 && !fills,
+      keepsPictures: !options['no-pictures'],
     };
     progress.clear();
     console.error(
@@ -139,13 +139,13 @@ function timetable({ chapters, captions }: Demo, length: number): string {
 }
 
 /** H.264 stores color for blocks of two by two pixels, so both sides must be even. */
-function readSize(given: string): Size {
-  const [, width = 0, height = 0] = /^(\d+)[x×](\d+)$/i.exec(given)?.map(Number) ?? [];
+function readSize(options: string): FilmSize {
+  const [, width = 0, height = 0] = /^(\d+)[x×](\d+)$/i.exec(options)?.map(Number) ?? [];
   if ([width, height].every((side) => side >= 240 && side <= 4096 && side % 2 === 0))
     return { width, height };
   throw new ExitError(
     2,
-    `--size must be two even numbers from 240 to 4096, such as 1920x1080, not ${given}.`,
+    `--size must be two even numbers from 240 to 4096, such as 1920x1080, not ${options}.`,
   );
 }
 
@@ -153,7 +153,7 @@ function readSize(given: string): Size {
 const WINDOW_HEIGHT = 810;
 
 /** A larger film has the same layout with more pixels, so that its type can be read from as far away. */
-function windowFor({ width, height }: Size): { viewport: Size; deviceScaleFactor: number } {
+function windowFor({ width, height }: FilmSize): { viewport: FilmSize; deviceScaleFactor: number } {
   const scale = Math.min(width / STAGE_SIZE.width, height / WINDOW_HEIGHT);
   const viewport = { width: Math.round(width / scale), height: Math.round(height / scale) };
   return { viewport, deviceScaleFactor: scale };

@@ -1,36 +1,36 @@
 // Formats the summary that `loom grade` prints on standard error, in addition to its table.
 
 import { revisionNumber } from '../grading/assignment.ts';
-import { concernNote, concernWords, someOf } from '../grading/concern.ts';
-import { stateOf, type State } from '../grading/diagnosis.ts';
-import { locationWords } from '../grading/files/place.ts';
+import { rowNoteWords, reviewWords, shortList } from '../grading/review-notes.ts';
+import { gradeStatusOf, type GradeStatus } from '../grading/diagnosis.ts';
+import { locationWords } from '../grading/files/location.ts';
 import {
   hasWorkIn,
   isMixed,
   sectionsOf,
   type Gradebook,
-  type Look,
-  type Row,
+  type ReviewItem,
+  type GradeRow,
 } from '../grading/gradebook.ts';
 import { equalRuns } from '../grading/hand-in-list.ts';
 import { handInCount, rowNote, studentWords, withoutHandIn } from '../grading/tables.ts';
 import { listed, plural } from '../projections/state/format.ts';
-import { GIVE_ADVICE } from './give.ts';
+import { GIVE_ADVICE } from './give-option.ts';
 
 /** One line of counts, then every item that needs review. */
-export function looksSummary(book: Gradebook): string {
+export function reviewSummary(book: Gradebook): string {
   const { rows, looks, short } = book;
   const missing = withoutHandIn(book);
   const counts = `${plural(rows.length, 'student')}, ${plural(handInCount(book), 'hand-in')}`;
   // The command line cannot ask who an unknown name is, so it prints the row's notes.
-  const wordsOf = ({ kind, concern, rows: [row] }: Look) => {
-    if (kind !== 'unknown' || row === undefined) return concernNote(concern, short);
+  const wordsOf = ({ kind, concern, rows: [row] }: ReviewItem) => {
+    if (kind !== 'unknown' || row === undefined) return rowNoteWords(concern, short);
     if (concern.kind === 'stray') return rowNote(row, short);
-    return `${concernWords(concern, short).title} ${rowNote(row, short)} ${choiceWords(book, row)}`;
+    return `${reviewWords(concern, short).title} ${rowNote(row, short)} ${choiceWords(book, row)}`;
   };
   return [
     `${counts}: ${plural(looks.length, 'thing needs', 'things need')} a look.`,
-    ...looks.map((look) => `${look.number}. ${wordsOf(look)}`),
+    ...looks.map((item) => `${item.number}. ${wordsOf(item)}`),
     ...(book.waiting.length === 0 ? [] : [GIVE_ADVICE]),
     ...(isMixed(book) ? sectionsOf(book).flatMap(revisionLine) : []),
     ...(missing.length === 0 ? [] : [`Nothing from ${listed(missing)}.`]),
@@ -41,19 +41,19 @@ function revisionLine({ assignment, rows, waiting }: Gradebook): string[] {
   const names = [...rows, ...waiting].filter(hasWorkIn).map(({ name }) => name);
   return names.length === 0
     ? []
-    : [`Graded by revision ${revisionNumber(assignment)}: ${someOf(names)}.`];
+    : [`Graded by revision ${revisionNumber(assignment)}: ${shortList(names)}.`];
 }
 
 /** The files and the students that `--give` can name. */
-function choiceWords(book: Gradebook, { entries, unknown }: Row): string {
+function choiceWords(book: Gradebook, { entries, unknown }: GradeRow): string {
   const files = `It came from ${listed(entries.map(locationWords))}.`;
   const students = unknown?.namesakes.map((student) => studentWords(book, student)) ?? [];
-  return students.length === 0 ? files : `${files} The roster has ${someOf(students)}.`;
+  return students.length === 0 ? files : `${files} The roster has ${shortList(students)}.`;
 }
 
 export function listSummary({ outcomes }: Gradebook): string {
-  const count = (state: State) =>
-    outcomes.filter(({ diagnosis }) => stateOf(diagnosis) === state).length;
+  const count = (state: GradeStatus) =>
+    outcomes.filter(({ diagnosis }) => gradeStatusOf(diagnosis) === state).length;
   const early = outcomes.filter(({ diagnosis }) => diagnosis.kind === 'other-version').length;
   const equal = equalRuns(outcomes).filter((names) => names !== '').length;
   const parts = [

@@ -8,7 +8,7 @@ import { eventParts } from './reference/events.ts';
 import { invariantParts } from './reference/invariants.ts';
 import { lessonParts } from './reference/lessons.ts';
 import { limitParts } from './reference/limits.ts';
-import type { Parts } from './reference/markup.ts';
+import type { ManualParts } from './reference/markup.ts';
 import { planParts } from './reference/plans.ts';
 import { playgroundParts } from './reference/playground.ts';
 import { revisionParts } from './reference/revisions.ts';
@@ -22,7 +22,7 @@ const MANUAL = 'src/manual';
 /** A marker must start its line, so that a page can quote one in a sentence. */
 const GENERATED = /^(<!-- generated: (.+?) -->)[^]*?<!-- end -->/gm;
 
-const allParts = async (): Promise<Parts> => ({
+const allParts = async (): Promise<ManualParts> => ({
   ...consoleParts(),
   ...(await conditionParts()),
   ...eventParts(),

@@ -1,20 +1,20 @@
 // `loom odds`: measures the odds of an outcome along a run, and names the random draws that decided it.
 
-import { answerOf, methodWords } from '../experiments/odds/answer.ts';
+import { oddsAnswerOf, methodWords } from '../experiments/odds/answer.ts';
 import { oddsSvg } from '../experiments/odds/chart/odds-chart.ts';
 import { stepLabel, timeWords } from '../experiments/odds/draw-words.ts';
-import { oddsCsv, oddsOf, otherWay, type Odds } from '../experiments/odds/odds.ts';
+import { oddsCsv, oddsOf, oppositeRun, type Odds } from '../experiments/odds/odds.ts';
 import { oddsHeading, oddsWords } from '../experiments/odds/outcome-words.ts';
 import { runsProblem, USUAL_RUNS, usualRuns } from '../experiments/odds/plan.ts';
-import { searchOdds, type SearchProgress } from '../experiments/odds/search.ts';
+import { searchOdds, type OddsProgress } from '../experiments/odds/search.ts';
 import { recordContinuation } from '../experiments/odds/work/continuations.ts';
 import { outcomeName } from '../experiments/odds/work/outcome.ts';
-import { surveyRun, type Survey } from '../experiments/odds/work/survey.ts';
+import { scanRun, type RunScan } from '../experiments/odds/work/scan-run.ts';
 import { commas } from '../projections/state/format.ts';
 import { textOfParts } from '../projections/topics/wording/line.ts';
 import { ExitError, readOptions } from './exit-error.ts';
 import { say, wholeNumber } from './program.ts';
-import { Progress } from './progress.ts';
+import { TerminalProgress } from './progress.ts';
 import { playQuietly } from './run.ts';
 import { jobCount, withThreads } from './threads.ts';
 import { ensureWritable, writeOut } from './write-file.ts';
@@ -41,25 +41,25 @@ const OPTIONS = {
   'in-order': { type: 'boolean' },
 } as const;
 
-function checkedRuns(runs: number, survey?: Survey): number {
-  const problem = runsProblem(runs, survey);
+function checkedRuns(runs: number, scan?: RunScan): number {
+  const problem = runsProblem(runs, scan);
   if (problem !== null) throw new ExitError(2, `--runs: ${problem}`);
   return runs;
 }
 
-async function surveyFile(name: string, outcome: string, isInOrder?: boolean): Promise<Survey> {
+async function scanFile(name: string, outcome: string, isInOrder?: boolean): Promise<RunScan> {
   const lab = await playQuietly(name, isInOrder);
-  const surveyed = await surveyRun({ recording: lab.conductor.recording(), outcome });
-  if (!surveyed.ok) throw new ExitError(2, `${name}, --outcome ${outcome}: ${surveyed.reason}`);
-  return surveyed.survey;
+  const scanned = await scanRun({ recording: lab.conductor.recording(), outcome });
+  if (!scanned.ok) throw new ExitError(2, `${name}, --outcome ${outcome}: ${scanned.reason}`);
+  return scanned.survey;
 }
 
-async function searchWithProgress(survey: Survey, runs: number, jobs: number): Promise<Odds> {
-  const progress = new Progress();
-  const onProgress = ({ done, planned }: SearchProgress): void =>
+async function searchWithProgress(scan: RunScan, runs: number, jobs: number): Promise<Odds> {
+  const progress = new TerminalProgress();
+  const onProgress = ({ done, planned }: OddsProgress): void =>
     progress.show(() => `${commas(done)} of ${commas(planned)} runs`);
   const odds = await withThreads(jobs, (threads) =>
-    searchOdds(survey, { threads, runs, onProgress }),
+    searchOdds(scan, { threads, runs, onProgress }),
   );
   progress.clear();
   return odds;
@@ -68,7 +68,7 @@ async function searchWithProgress(survey: Survey, runs: number, jobs: number): P
 function reportOf(odds: Odds): string {
   const { outcome } = odds.survey.question;
   const { title } = oddsHeading(outcome);
-  const { headline, paragraphs } = answerOf(odds);
+  const { headline, paragraphs } = oddsAnswerOf(odds);
   const steps = odds.steps.map((step) => {
     const [before, after] = [step.before, step.after].map((each) =>
       oddsWords(oddsOf(each)).padStart(4),
@@ -85,25 +85,22 @@ function reportOf(odds: Odds): string {
 }
 
 async function saveOtherWay(odds: Odds, file: string): Promise<void> {
-  const other = otherWay(odds);
+  const other = oppositeRun(odds);
   if (other === null)
     throw new ExitError(1, `No run went the other way, so ${file} was not written.`);
   writeOut(file, `${await recordContinuation(other)}\n`);
 }
 
 export async function oddsCommand(args: string[]): Promise<void> {
-  const given = readOptions(args, OPTIONS, { usage: ODDS_USAGE, which: 'The file is missing.' });
-  const { name, outcome, csv, svg, save } = given;
+  const options = readOptions(args, OPTIONS, { usage: ODDS_USAGE, which: 'The file is missing.' });
+  const { name, outcome, csv, svg, save } = options;
   if (outcome === undefined) throw new ExitError(2, `--outcome is missing.\n\n${ODDS_USAGE}`);
-  const asked = given.runs === undefined ? null : checkedRuns(wholeNumber('runs', given.runs, 1));
-  const jobs = jobCount(given.jobs);
+  const asked =
+    options.runs === undefined ? null : checkedRuns(wholeNumber('runs', options.runs, 1));
+  const jobs = jobCount(options.jobs);
   for (const file of [csv, svg, save]) if (file !== undefined) ensureWritable(file);
-  const survey = await surveyFile(name, outcome, given['in-order']);
-  const odds = await searchWithProgress(
-    survey,
-    checkedRuns(asked ?? usualRuns(survey), survey),
-    jobs,
-  );
+  const scan = await scanFile(name, outcome, options['in-order']);
+  const odds = await searchWithProgress(scan, checkedRuns(asked ?? usualRuns(scan), scan), jobs);
   if (csv !== undefined) writeOut(csv, oddsCsv(odds));
   if (svg !== undefined) writeOut(svg, oddsSvg(odds));
   say(reportOf(odds));

@@ -7,11 +7,11 @@ import { serveFolder } from '../package/server.ts';
 import { ExitError } from './exit-error.ts';
 import { paletteFilter, runFfmpeg } from './ffmpeg.ts';
 import { launchChromium, makeFilm } from './film.ts';
-import { MOMENTS, type Moment } from './picture-moments.ts';
+import { SCREENSHOT_SCRIPTS, type ScreenshotScript } from './screenshot-scripts.ts';
 import { say } from './program.ts';
 
 const ANIMATION = 'four-acts';
-const NAMES = [...Object.keys(MOMENTS), ANIMATION];
+const NAMES = [...Object.keys(SCREENSHOT_SCRIPTS), ANIMATION];
 /** Git ignores this folder. */
 const DRAFTS = 'films';
 const MARGIN = 16;
@@ -34,12 +34,12 @@ function finish(still: string, picture: string): void {
   ffmpeg('-i', still, '-vf', filters, '-lossless', '1', '-quality', '100', picture);
 }
 
-async function takePictures(moments: readonly [string, Moment][]): Promise<void> {
+async function takePictures(scripts: readonly [string, ScreenshotScript][]): Promise<void> {
   const folder = builtPage();
   const browser = await launchChromium();
   const served = await serveFolder(folder);
   try {
-    for (const [name, play] of moments) {
+    for (const [name, play] of scripts) {
       const page = await browser.newPage({
         viewport: { width: 1280, height: 824 },
         reducedMotion: 'reduce',
@@ -65,7 +65,7 @@ export async function makePictures(args: string[]): Promise<void> {
   if (unknown !== undefined)
     throw new ExitError(2, `Unknown picture \`${unknown}\`. Use one of: ${NAMES.join(', ')}.`);
   mkdirSync(DRAFTS, { recursive: true });
-  await takePictures(Object.entries(MOMENTS).filter(([name]) => asked.includes(name)));
+  await takePictures(Object.entries(SCREENSHOT_SCRIPTS).filter(([name]) => asked.includes(name)));
   if (!asked.includes(ANIMATION)) return;
   await makeFilm([ANIMATION, '--gif', '--no-pictures']);
   copyFileSync(`${DRAFTS}/${ANIMATION}.gif`, `public/${ANIMATION}.gif`);

@@ -6,14 +6,14 @@ import { isTrue } from '../base/expression-interpreter.ts';
 import { WITHIN } from '../lab/conditions/goal.ts';
 import { readLine } from '../lab/console/console.ts';
 import { InOrder } from '../lab/script-runs/in-order.ts';
-import type { Names } from '../lab/syntax/line-args.ts';
-import type { Action } from '../lab/verbs/verb.ts';
+import type { ConsoleNames } from '../lab/syntax/line-args.ts';
+import type { LineAction } from '../lab/verbs/verb.ts';
 import { notSettledWords } from '../projections/explanations/narrator/unsettled.ts';
-import { isSettled } from '../projections/topics/clients/standing.ts';
+import { isSettled } from '../projections/topics/clients/client-status.ts';
 import type { Micros } from '../tikv/ids.ts';
-import { operation } from '../projections/topics/cluster/questions.ts';
+import { operation } from '../projections/topics/cluster/selectors.ts';
 import { clock } from '../projections/state/format.ts';
-import { lineOf } from './operations.ts';
+import { operationLine } from './operation-log.ts';
 import type { Playground } from './playground/playground.ts';
 import { say } from './program.ts';
 
@@ -38,7 +38,7 @@ export class PlaygroundConsole {
     this.#actions = actions;
   }
 
-  names(): Names {
+  names(): ConsoleNames {
     return this.#playground.lab.names();
   }
 
@@ -69,7 +69,7 @@ export class PlaygroundConsole {
     return null;
   }
 
-  async #waitUntil({ expression, within }: Action & { type: 'until' }): Promise<string | null> {
+  async #waitUntil({ expression, within }: LineAction & { type: 'until' }): Promise<string | null> {
     const end = performance.now() + (within ?? WITHIN) / 1000;
     for (;;) {
       const found = this.#playground.lab.evaluate(expression);
@@ -130,6 +130,6 @@ export class PlaygroundConsole {
     };
     await until(() => hasEnded() || lab !== this.#playground.lab);
     const found = operation(lab.world, op);
-    if (found !== null) say(lineOf(found));
+    if (found !== null) say(operationLine(found));
   }
 }

@@ -2,19 +2,19 @@
 // them in memory.
 
 import { format, parse } from 'node:path';
-import type { Lab } from '../lab/lab.ts';
+import type { ClusterLab } from '../lab/lab.ts';
 import { canonicalPieces } from '../lab/recording/recording-format.ts';
 import { clock } from '../projections/state/format.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Recording } from '../sim/recording.ts';
-import { Judged } from './judged.ts';
+import { RunChecker } from './run-checker.ts';
 import { SEGMENTS_KEPT } from './playground/limits.ts';
 import { finishInTurns } from './playground/turns.ts';
 import { say } from './program.ts';
-import { summaryInSteps, summaryOf } from './summary.ts';
+import { summaryInSteps, runSummaryOf } from './run-summary.ts';
 import { cannotWrite, writeChunks } from './write-file.ts';
 
-interface Ended {
+interface EndedSegment {
   readonly number: number;
   readonly recording: Recording;
   readonly hash: string;
@@ -26,7 +26,7 @@ function numbered(file: string, number: number): string {
   return format({ dir, name: `${name}.${number}`, ext });
 }
 
-type Saved = Omit<Ended, 'number'>;
+type Saved = Omit<EndedSegment, 'number'>;
 
 /** Files are written in chunks of this size, so that the sockets are served in between. */
 const CHUNK_CHARACTERS = 128 * 1024;
@@ -54,14 +54,17 @@ async function write(file: string, saved: Saved): Promise<boolean> {
   }
 }
 
-const stateOf = (lab: Lab): Saved => ({ recording: lab.conductor.recording(), hash: lab.hash() });
+const stateOf = (lab: ClusterLab): Saved => ({
+  recording: lab.conductor.recording(),
+  hash: lab.hash(),
+});
 
 export class PlaygroundSegments {
   /** The file that `--save` writes. */
   readonly #file: string | undefined;
-  readonly #kept: Ended[] = [];
+  readonly #kept: EndedSegment[] = [];
   readonly #brokenIn: number[] = [];
-  #judged = new Judged();
+  #judged = new RunChecker();
   #number = 1;
   /** Checks and saves run one after another, in the background. */
   #background: Promise<unknown> = Promise.resolve();
@@ -81,16 +84,16 @@ export class PlaygroundSegments {
   }
 
   /** Waits only for earlier segments, so that unchecked ones cannot pile up. */
-  async end(lab: Lab): Promise<void> {
-    const judged = this.#judged;
-    this.#judged = new Judged();
+  async end(lab: ClusterLab): Promise<void> {
+    const checker = this.#judged;
+    this.#judged = new RunChecker();
     await this.#background;
-    void this.#inBackground(() => this.#checkAndKeep(lab, judged));
+    void this.#inBackground(() => this.#checkAndKeep(lab, checker));
   }
 
-  async #checkAndKeep(lab: Lab, judged: Judged): Promise<void> {
+  async #checkAndKeep(lab: ClusterLab, checker: RunChecker): Promise<void> {
     const ended = { number: this.#number++, ...stateOf(lab) };
-    const { verdict, isFine } = await finishInTurns(summaryInSteps(lab, judged));
+    const { verdict, isFine } = await finishInTurns(summaryInSteps(lab, checker));
     const at = `Segment ${ended.number} ended at ${clock(lab.conductor.now)} s`;
     say(
       `${at}, and the cluster goes on from its disks.${isFine ? ' Every safety check passed.' : ''}`,
@@ -109,7 +112,7 @@ export class PlaygroundSegments {
   }
 
   /** Writes the live segment to the file, and the earlier segments that are still in memory to numbered files next to it. */
-  save(lab: Lab, file: string): Promise<boolean> {
+  save(lab: ClusterLab, file: string): Promise<boolean> {
     const live = stateOf(lab);
     return this.#inBackground(async () => {
       const earlier: boolean[] = [];
@@ -119,10 +122,10 @@ export class PlaygroundSegments {
   }
 
   /** Saves and prints the summary. Returns the exit code. */
-  async finish(lab: Lab): Promise<number> {
+  async finish(lab: ClusterLab): Promise<number> {
     await this.#background;
     const isSaved = this.#file === undefined || (await this.save(lab, this.#file));
-    const { regions, verdict, isFine } = summaryOf(lab, this.#judged);
+    const { regions, verdict, isFine } = runSummaryOf(lab, this.#judged);
     const earlier = this.#brokenIn.map((number) => `A safety check failed in segment ${number}.`);
     const scope = this.#number === 1 ? [] : [`In segment ${this.#number}, the last one:`];
     say(['', ...regions, ...earlier, ...scope, ...verdict].join('\n'));

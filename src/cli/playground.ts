@@ -19,7 +19,7 @@ import type { PageServer } from './playground/page-server.ts';
 import { Playground } from './playground/playground.ts';
 import { PD_PORT } from './playground/ports.ts';
 import { say, wholeNumber } from './program.ts';
-import { readRules, readSeed, readText } from './run.ts';
+import { readRules, readSeed, readTextOrExit } from './run.ts';
 import { ensureWritable } from './write-file.ts';
 
 const text = { type: 'string' } as const;
@@ -43,48 +43,49 @@ const PORT_MAX = 65_535;
 /** The page's port when PD uses its default port. */
 const PAGE_PORT = 4173;
 
-const wrong = (message: string): ExitError => new ExitError(2, message);
+const usageError = (message: string): ExitError => new ExitError(2, message);
 
 function readScriptFile(file: string | undefined): Script {
-  if (file === '-') throw wrong('--script needs a file. Standard input is the console already.');
-  const read = readScript(file === undefined ? '' : readText(file));
-  if (!read.ok) throw wrong(`${file}: ${read.reason}`);
+  if (file === '-')
+    throw usageError('--script needs a file. Standard input is the console already.');
+  const read = readScript(file === undefined ? '' : readTextOrExit(file));
+  if (!read.ok) throw usageError(`${file}: ${read.reason}`);
   if (file !== undefined) for (const warning of read.script.warnings) say(warning);
   return read.script;
 }
 
 function readPlan(args: string[]) {
-  const { values: given } = parseArgs({ args, options: OPTIONS });
-  const port = wholeNumber('port', given.port);
-  if (port > PORT_MAX) throw wrong(`--port must be at most ${PORT_MAX}, not ${port}.`);
+  const { values: options } = parseArgs({ args, options: OPTIONS });
+  const port = wholeNumber('port', options.port);
+  if (port > PORT_MAX) throw usageError(`--port must be at most ${PORT_MAX}, not ${port}.`);
   // Node would treat an empty host as all of the machine's addresses.
-  if (given.host === '') throw wrong('The host is empty. Try: --host 127.0.0.1');
-  const gcLifeTime = durationOf(given['gc-life-time']) ?? 0;
+  if (options.host === '') throw usageError('The host is empty. Try: --host 127.0.0.1');
+  const gcLifeTime = durationOf(options['gc-life-time']) ?? 0;
   if (gcLifeTime < 1_000_000)
-    throw wrong('--gc-life-time must be a time of at least 1s, such as 30s or 10m.');
-  if (given['in-order'] === true && given.script === undefined)
-    throw wrong('--in-order is for scripts. Add --script FILE.');
-  const script = readScriptFile(given.script);
+    throw usageError('--gc-life-time must be a time of at least 1s, such as 30s or 10m.');
+  if (options['in-order'] === true && options.script === undefined)
+    throw usageError('--in-order is for scripts. Add --script FILE.');
+  const script = readScriptFile(options.script);
   const settings = { ...PLAYGROUND_SETTINGS, ...script.cluster.settings };
-  for (const setting of given.set ?? []) {
+  for (const setting of options.set ?? []) {
     const problem = setSetting(settings, setting);
-    if (problem !== null) throw wrong(problem);
+    if (problem !== null) throw usageError(problem);
   }
-  const pds = given.pds === undefined ? undefined : wholeNumber('pds', given.pds);
+  const pds = options.pds === undefined ? undefined : wholeNumber('pds', options.pds);
   const unfit = pdsProblem(pds ?? 1);
-  if (unfit !== null) throw wrong(unfit);
-  const broken = [...new Set((given.break ?? []).flatMap(readRules))];
+  if (unfit !== null) throw usageError(unfit);
+  const broken = [...new Set((options.break ?? []).flatMap(readRules))];
   const cluster: ClusterConfig = {
     stores:
-      given.stores === undefined ? script.cluster.stores : wholeNumber('stores', given.stores),
+      options.stores === undefined ? script.cluster.stores : wholeNumber('stores', options.stores),
     clients: Math.max(2, script.cluster.clients),
     settings: withPds(settings, pds),
     ...(broken.length > 0 && { broken }),
   };
   const problem = clusterProblem(cluster);
-  if (problem !== null) throw wrong(problem);
-  const seed = given.seed === undefined ? script.seed : readSeed(given.seed);
-  const { host, save } = given;
+  if (problem !== null) throw usageError(problem);
+  const seed = options.seed === undefined ? script.seed : readSeed(options.seed);
+  const { host, save } = options;
   return {
     host,
     port,
@@ -93,8 +94,8 @@ function readPlan(args: string[]) {
     gcLifeTime,
     save,
     ...(script.edition !== null && { edition: script.edition }),
-    script: { ...script, isInOrder: script.isInOrder || given['in-order'] === true },
-    hasPage: !given['no-page'],
+    script: { ...script, isInOrder: script.isInOrder || options['in-order'] === true },
+    hasPage: !options['no-page'],
   };
 }
 

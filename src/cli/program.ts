@@ -16,7 +16,7 @@ export async function runProgram(
   try {
     process.exitCode = (await main(args)) ?? 0;
   } catch (error) {
-    const exit = isUnread(error) ? new ExitError(2, `${error.message}\n\n${usage}`) : error;
+    const exit = isParseArgsError(error) ? new ExitError(2, `${error.message}\n\n${usage}`) : error;
     if (!(exit instanceof ExitError)) throw exit;
     if (exit.message !== '') process.stderr.write(`${exit.message}\n`);
     process.exitCode = exit.code;
@@ -24,7 +24,7 @@ export async function runProgram(
 }
 
 /** True for the errors of `parseArgs`, whose message says what is wrong. */
-const isUnread = (error: unknown): error is TypeError =>
+const isParseArgsError = (error: unknown): error is TypeError =>
   error instanceof TypeError &&
   'code' in error &&
   typeof error.code === 'string' &&

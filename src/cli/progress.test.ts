@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Progress } from './progress.ts';
+import { TerminalProgress } from './progress.ts';
 
 test.each([
   [false, ['at 2000\n', 'at 7000\n', 'done\n']],
@@ -7,7 +7,10 @@ test.each([
 ])('progress begins after two seconds (terminal: %s)', (isTTY, wanted) => {
   const written: unknown[] = [];
   let now = 0;
-  const progress = new Progress({ isTTY, write: (text) => written.push(text) > 0 }, () => now);
+  const progress = new TerminalProgress(
+    { isTTY, write: (text) => written.push(text) > 0 },
+    () => now,
+  );
   for (now of [100, 1999, 2000, 2100, 2300, 7000]) progress.show(() => `at ${now}`);
   progress.clear('done');
   expect(written).toEqual(wanted);

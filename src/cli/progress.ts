@@ -7,7 +7,7 @@ const EVERY_MS = { terminal: 200, log: 5000 };
 
 type Output = Pick<NodeJS.WriteStream, 'write' | 'isTTY'>;
 
-export class Progress {
+export class TerminalProgress {
   readonly #out: Output;
   readonly #wallMs: () => number;
   #dueMs: number;

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { puzzleFragment } from '../puzzles/puzzle-link.ts';
-import { OWN_PUZZLE, puzzleWith } from '../testing/fixtures/own-puzzle.ts';
+import { CUSTOM_PUZZLE, puzzleWith } from '../testing/fixtures/custom-puzzle.ts';
 import { outputOf } from '../testing/harness/drivers/command-output.ts';
 import { checkAny } from './course.ts';
 import { puzzleCommand } from './puzzle.ts';
@@ -49,7 +49,7 @@ test.each<[object, number, string]>([
   [{ mode: 'fast' }, 2, 'mode: must be one of these modes'],
 ])('loom check on a puzzle with %j exits with %i', async (fields, exit, words) => {
   const file = join(folder, 'puzzle.json');
-  writeFileSync(file, JSON.stringify({ ...OWN_PUZZLE, ...fields }));
+  writeFileSync(file, JSON.stringify({ ...CUSTOM_PUZZLE, ...fields }));
   const { code, out, message } = await outputOf(checkAny, [file]);
   expect([code, out + message]).toEqual([exit, expect.stringContaining(words)]);
 });

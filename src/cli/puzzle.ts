@@ -26,10 +26,10 @@ import { isPuzzleText, readPuzzleText } from '../puzzles/read-puzzle.ts';
 import { printOrder, readFix, readOrder } from '../puzzles/typed-answer.ts';
 import type { RunPlan } from '../schedules/runs/prepared-cluster.ts';
 import { MODES } from '../sim/mark.ts';
-import type { Finding } from '../scenes/scene-warnings.ts';
+import type { SceneFinding } from '../scenes/scene-warnings.ts';
 import { ExitError, orRefuse, parseOptions } from './exit-error.ts';
 import { say } from './program.ts';
-import { Progress } from './progress.ts';
+import { TerminalProgress } from './progress.ts';
 import { readAuthored } from './read-file.ts';
 
 export const PUZZLE_USAGE = `loom puzzle [NAME|FILE|LINK] [--order TURNS] [--mode MODE] [--fix PROGRAMS] [--solve]
@@ -68,32 +68,34 @@ function puzzleFrom(name: string): Puzzle {
 
 export async function puzzleCommand(args: string[]): Promise<void> {
   if (args.length === 0) return say(columns(PUZZLES.map((each) => [each.id, puzzleTitle(each)])));
-  const { values: given, positionals } = parseOptions(args, OPTIONS, PUZZLE_USAGE);
+  const { values: options, positionals } = parseOptions(args, OPTIONS, PUZZLE_USAGE);
   const [name, more] = positionals;
   if (name === undefined || more !== undefined)
     throw new ExitError(2, `Name one puzzle.\n\n${PUZZLE_USAGE}`);
   const puzzle = puzzleFrom(name);
   const order =
-    given.order === undefined ? null : orRefuse('--order', readOrder(puzzle, given.order)).order;
-  const fix = fixFrom(puzzle, given);
-  if (given.solve && (order !== null || fix !== null))
+    options.order === undefined
+      ? null
+      : orRefuse('--order', readOrder(puzzle, options.order)).order;
+  const fix = fixFrom(puzzle, options);
+  if (options.solve && (order !== null || fix !== null))
     throw new ExitError(2, 'Use --solve or give an answer, not both.');
   print(`${puzzleTitle(puzzle)}\n${puzzleText(puzzle, puzzle.story)}`, taskOf(puzzle));
   const problems = [
     order === null ? null : await tryOrder(puzzle, order),
     fix === null ? null : await tryFix(puzzle, fix),
-    given.solve ? await solve(puzzle) : null,
+    options.solve ? await solve(puzzle) : null,
   ].filter(Boolean);
   if (problems.length > 0) throw new ExitError(1, problems.join('\n'));
 }
 
-function fixFrom(puzzle: Puzzle, given: { mode?: string; fix?: string }): PuzzleFix | null {
-  if (given.mode === undefined && given.fix === undefined) return null;
+function fixFrom(puzzle: Puzzle, options: { mode?: string; fix?: string }): PuzzleFix | null {
+  if (options.mode === undefined && options.fix === undefined) return null;
   const { modes } = puzzle.allowed;
-  const mode = MODES.find((each) => each === (given.mode ?? puzzle.mode));
+  const mode = MODES.find((each) => each === (options.mode ?? puzzle.mode));
   if (mode === undefined || !modes.includes(mode))
     throw new ExitError(2, `--mode: This puzzle allows only ${modes.join(', ')}.`);
-  return orRefuse('--fix', readFix(puzzle, mode, given.fix)).fix;
+  return orRefuse('--fix', readFix(puzzle, mode, options.fix)).fix;
 }
 
 function taskOf(puzzle: Puzzle): string {
@@ -154,8 +156,8 @@ async function solve(puzzle: Puzzle): Promise<string | null> {
   return saidBy(false) || null;
 }
 
-async function search(puzzle: Puzzle): Promise<Finding[]> {
-  const progress = new Progress();
+async function search(puzzle: Puzzle): Promise<SceneFinding[]> {
+  const progress = new TerminalProgress();
   const { order, fix, problems } = await checkPuzzle(puzzle, {
     onProgress: (tried, total) => progress.show(() => `${tried} of ${total} fixes`),
   });
@@ -171,7 +173,7 @@ async function search(puzzle: Puzzle): Promise<Finding[]> {
 }
 
 /** This is the part of `loom check` for puzzles. It returns null if the name means something else. */
-export async function puzzleChecks(name: string): Promise<Finding[] | null> {
+export async function puzzleChecks(name: string): Promise<SceneFinding[] | null> {
   // Standard input can be read only once, and may hold a scene.
   const file = name === '-' ? null : readAuthored(name);
   const isPuzzle = file?.ok === true ? isPuzzleText(file.text) : puzzleNamed(name) !== undefined;

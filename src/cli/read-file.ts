@@ -1,11 +1,11 @@
 // Reads a file or standard input, up to a size limit.
 
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import { guessNote, readFileText, type Decoded } from '../lab/files/decode.ts';
+import { guessNote, readFileText, type DecodedText } from '../lab/files/decode.ts';
 import { FILE_BYTES_MAX, SCENE_BYTES_MAX, sizeProblem } from '../lab/recording/limits.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 
-export type Decode = (bytes: Uint8Array) => Read<Decoded>;
+export type Decode = (bytes: Uint8Array) => Read<DecodedText>;
 
 /** A file is read several times to detect its kind, but its encoding is noted only once. */
 const noted = new Set<string>();

@@ -11,13 +11,13 @@ import { readAssignmentText, writeAssignmentText } from '../grading/assignment-t
 import { assignmentData } from '../grading/assignment.ts';
 import { withMeta } from '../grading/built-files.ts';
 import { classContent } from '../grading/class-file.ts';
-import { concernWords } from '../grading/concern.ts';
+import { reviewWords } from '../grading/review-notes.ts';
 import { readTable } from '../grading/files/table.ts';
 import { gradebookOf, scoreIn, type Gradebook } from '../grading/gradebook.ts';
-import { judgesOf } from '../grading/judges.ts';
-import { Marker } from '../grading/marks.ts';
+import { judgesOf } from '../grading/task-judges.ts';
+import { WorkGrader } from '../grading/work-grader.ts';
 import { readRoster, rosterSeparator } from '../grading/roster.ts';
-import { emptySheet, scoreOf } from '../grading/sheet.ts';
+import { emptySheet, scoreOf } from '../grading/score-sheet.ts';
 import { gradebookCsv, resultsCsv, withoutHandIn } from '../grading/tables.ts';
 import { writeWork } from '../grading/work.ts';
 import { LIBRARY } from '../lessons/library.ts';
@@ -45,7 +45,7 @@ async function bookOf(
   decisions: Record<string, string> = {},
   assignment = week,
 ): Promise<Gradebook> {
-  const marker = new Marker(assignment, LIBRARY, {
+  const marker = new WorkGrader(assignment, LIBRARY, {
     ...judgesOf(''),
     rule: async (_, text) => ({ verdict: text === 'right' ? 'right' : 'unsafe', note: '' }),
   });
@@ -57,7 +57,7 @@ const filesIn = ({ rows }: Gradebook): Record<string, string> =>
   Object.fromEntries(rows.map(({ name, entries }) => [name, entries.map((e) => e.path).join()]));
 const keysIn = ({ waiting }: Gradebook): string[] => waiting.map((row) => row.unknown?.key ?? '');
 const looksIn = ({ looks, short }: Gradebook): string[] =>
-  looks.map(({ concern }) => concernWords(concern, short).title);
+  looks.map(({ concern }) => reviewWords(concern, short).title);
 
 test('each hand-in with a shared name gets a decision, which holds for no other', async () => {
   const book = await bookOf(twoOf('Ann Lee'), ANNS);

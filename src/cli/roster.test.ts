@@ -3,14 +3,14 @@
 import { strToU8, zipSync } from 'fflate';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { gradebookOf } from '../grading/gradebook.ts';
-import { judgesOf } from '../grading/judges.ts';
-import { Marker } from '../grading/marks.ts';
+import { judgesOf } from '../grading/task-judges.ts';
+import { WorkGrader } from '../grading/work-grader.ts';
 import { readRosterFile } from '../grading/roster-file.ts';
 import { writeWork } from '../grading/work.ts';
 import { LIBRARY } from '../lessons/library.ts';
 import { assignmentWith } from '../testing/fixtures/class.ts';
 import { entriesOf } from '../testing/fixtures/graded.ts';
-import { givenRoster, prepareReturn } from './roster.ts';
+import { parseRoster, prepareReturn } from './roster.ts';
 
 const said = vi.fn<() => boolean>(() => true);
 beforeEach(() => void vi.spyOn(process.stderr, 'write').mockImplementation(said.mockClear()));
@@ -24,9 +24,9 @@ async function returned(
   flags = {},
   by = 'Bo Kim',
 ): Promise<{ csv: string; notes: string }> {
-  const { students, table } = givenRoster('class.csv', roster, undefined);
+  const { students, table } = parseRoster('class.csv', roster, undefined);
   const fill = prepareReturn(table, 'Raft', flags);
-  const marker = new Marker(week, LIBRARY, {
+  const marker = new WorkGrader(week, LIBRARY, {
     ...judgesOf(''),
     rule: async () => ({ verdict: 'right', note: '' }),
   });
@@ -88,7 +88,7 @@ test.each([
   'Name,Email\nBo Kim,b@x.org\n"KIM, Bo",B@x.org\nBo Kim,c@x.org',
   'Bo Kim <b@x.org>; Bo Kim <c@x.org>; Bo Kim <b@x.org>',
 ])('a repeated student is counted once and named, and a namesake stays: %j', (roster) => {
-  const { students } = givenRoster('a.csv', roster);
+  const { students } = parseRoster('a.csv', roster);
   expect(students.map(({ email }) => email)).toEqual(['b@x.org', 'c@x.org']);
   expect(said.mock.calls.join()).toMatch(/counted once: Bo Kim\./);
 });
@@ -125,11 +125,11 @@ test('a workbook’s hyphens and negative numbers come back as they were', async
 test('a guess is said with its names, and `--names` replaces it', () => {
   const roster = 'Crew,Hacker,Email\nSite Ops,Bo,b@x.org';
   for (const names of ['hacker', '2'])
-    expect(givenRoster('a.csv', roster, names).students).toMatchObject([{ name: 'Bo' }]);
+    expect(parseRoster('a.csv', roster, names).students).toMatchObject([{ name: 'Bo' }]);
   expect(said).not.toHaveBeenCalled();
-  givenRoster('a.csv', roster, undefined);
+  parseRoster('a.csv', roster, undefined);
   expect(said.mock.calls.join()).toMatch(/guessed .*“Crew”\. It read Site Ops\.\n.*--names/);
-  expect(() => givenRoster('a.csv', roster, 'Who')).toThrow(/“Who” is not .* 2 “Hacker”/);
+  expect(() => parseRoster('a.csv', roster, 'Who')).toThrow(/“Who” is not .* 2 “Hacker”/);
 });
 
 test.each([',', '9,'])(
@@ -184,7 +184,7 @@ test.each([
 
 test('a list that could be a table says so, and flags make it one', () => {
   const read = (text: string, names?: string, headings?: string): string =>
-    givenRoster('a.csv', text, names, headings)
+    parseRoster('a.csv', text, names, headings)
       .students.map(({ name }) => name)
       .join('|');
   const roster = 'Goes by,Particle,Clan\nEva,de,Gil\nLi,,Liu';

@@ -3,27 +3,27 @@
 
 import {
   gradeColumns,
-  judgedColumns,
+  classifyColumns,
   likelyColumn,
   numberIn,
   type GradeColumn,
-  type Unfit,
+  type UnfitReason,
 } from '../grading/grade-columns.ts';
 import type { Gradebook } from '../grading/gradebook.ts';
 import {
   columnProblem,
   doubtWords,
   noTableWords,
-  returnedTable,
-  type Returned,
-} from '../grading/returned-table.ts';
-import { someOf } from '../grading/concern.ts';
+  exportGrades,
+  type GradeExport,
+} from '../grading/grade-export.ts';
+import { shortList } from '../grading/review-notes.ts';
 import { guessWords, leftOutWords, noNamesWords, repeatWords } from '../grading/roster-words.ts';
 import {
   asTable,
   readRoster,
   rosterTable,
-  type Layout,
+  type RosterLayout,
   type RosterTable,
   type Student,
 } from '../grading/roster.ts';
@@ -34,7 +34,7 @@ interface Column {
   readonly heading: string;
 }
 
-export interface GivenRoster {
+export interface ParsedRoster {
   readonly students: readonly Student[];
   /** Null if the roster is not a table. */
   readonly table: RosterTable | null;
@@ -60,7 +60,7 @@ function columnNamed(
   throw new ExitError(2, `${flag}: “${given}” ${problem}. ${choices(offered)}`);
 }
 
-function layoutOf(text: string, names?: string, headings?: string): Layout {
+function layoutOf(text: string, names?: string, headings?: string): RosterLayout {
   if (headings !== undefined && headings !== 'yes' && headings !== 'no')
     throw new ExitError(2, '--headings must be yes or no.');
   const implied = /[^\d, ]/.test(names ?? '') || undefined;
@@ -73,12 +73,12 @@ function layoutOf(text: string, names?: string, headings?: string): Layout {
 }
 
 /** Reports on standard error what Loom guessed, and which rows it left out or counted only once. */
-export function givenRoster(
+export function parseRoster(
   file: string,
   text: string,
   names?: string,
   headings?: string,
-): GivenRoster {
+): ParsedRoster {
   const table = rosterTable(text, layoutOf(text, names, headings));
   const students = table?.students ?? readRoster(text);
   const advice = [
@@ -88,14 +88,14 @@ export function givenRoster(
   ].join(' ');
   if (students.length === 0) throw new ExitError(2, `${file}: ${noNamesWords()} ${advice}`);
   const guess = guessWords(text, table);
-  const read = someOf(students.map(({ name }) => name));
+  const read = shortList(students.map(({ name }) => name));
   if (guess !== '') process.stderr.write(`${file}: ${guess} It read ${read}.\n${advice}\n`);
   for (const note of [table && leftOutWords(table), repeatWords(students)])
     if (note !== null) process.stderr.write(`${file}: ${note}\n`);
   return { students, table };
 }
 
-const UNFIT: Readonly<Record<Unfit, string>> = {
+const UNFIT: Readonly<Record<UnfitReason, string>> = {
   person: 'describes the students',
   total: 'looks like a total that your platform computes',
   text: 'holds something other than points',
@@ -107,7 +107,7 @@ function chosenColumn(table: RosterTable, title: string, into: string): GradeCol
   const all = [...columnsOf(table), ...offered.filter(({ kind }) => kind === 'new')];
   const { at, heading } = columnNamed('--into', into, all, offered);
   const column =
-    offered.find((each) => each.at === at) ?? judgedColumns(table, title)[at] ?? 'text';
+    offered.find((each) => each.at === at) ?? classifyColumns(table, title)[at] ?? 'text';
   if (typeof column !== 'string') return column;
   throw new ExitError(
     2,
@@ -120,7 +120,7 @@ export function prepareReturn(
   table: RosterTable | null,
   title: string,
   flags: { readonly into?: string; readonly 'out-of'?: string; readonly replace?: boolean },
-): (book: Gradebook) => Returned {
+): (book: Gradebook) => GradeExport {
   if (!table?.header) throw new ExitError(2, `--return: ${noTableWords()}`);
   const columns = gradeColumns(table, title);
   const column =
@@ -140,7 +140,7 @@ export function prepareReturn(
       : ' Give it with --out-of, as in --out-of 10.';
   if (problem !== null) throw new ExitError(2, `--return: ${problem}${advice}`);
   return (book) => {
-    const returned = returnedTable(book, table, column, {
+    const returned = exportGrades(book, table, column, {
       maximum,
       replaces: flags.replace === true,
     });

@@ -13,10 +13,10 @@ import { tally, type RefereeProgress, type RuleVerdict } from '../exercises/verd
 import { writeRecording } from '../lab/recording/recording-format.ts';
 import { clock } from '../projections/state/format.ts';
 import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
-import type { Mistake } from '../scenes/yaml-text.ts';
+import type { YamlLineProblem } from '../scenes/yaml-text.ts';
 import { ExitError, parseOptions } from './exit-error.ts';
 import { say } from './program.ts';
-import { Progress } from './progress.ts';
+import { TerminalProgress } from './progress.ts';
 import { readAuthored } from './read-file.ts';
 import { writeOut } from './write-file.ts';
 
@@ -40,7 +40,7 @@ function readArgs(args: readonly string[]) {
   return { ...values, which: positionals[0], text: positionals[1] };
 }
 
-type CutFile = ExerciseFile & { readonly cuts?: readonly Mistake[] };
+type CutFile = ExerciseFile & { readonly cuts?: readonly YamlLineProblem[] };
 
 function exerciseIn(file: string, text: string): CutFile {
   const read = readExerciseText(text);
@@ -123,7 +123,7 @@ export async function judgeAnswer(args: string[]): Promise<number> {
     describe(exercise);
     throw new ExitError(2, `\nNow add your rule: loom rule ${which} 'EXPRESSION'`);
   }
-  const progress = new Progress();
+  const progress = new TerminalProgress();
   const judged = await judgeRule(exercise, text, (now) => progress.show(() => progressWords(now)));
   progress.clear();
   if (!judged.ok) throw new ExitError(2, underlined(text, judged.problem));

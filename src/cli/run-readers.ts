@@ -2,17 +2,17 @@
 // and the exports.
 
 import { writeSync } from 'node:fs';
-import type { Lab } from '../lab/lab.ts';
+import type { ClusterLab } from '../lab/lab.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { EffectPrinter } from './effect-printer.ts';
 import type { Exports } from './exports.ts';
-import { Judged } from './judged.ts';
-import { OperationLog } from './operations.ts';
+import { RunChecker } from './run-checker.ts';
+import { OperationLog } from './operation-log.ts';
 
 export class RunReaders {
-  readonly lab: Lab;
-  judged = new Judged();
+  readonly lab: ClusterLab;
+  judged = new RunChecker();
   operations = new OperationLog();
   /** Null with `--quiet`. */
   telling: EffectPrinter | null;
@@ -22,7 +22,7 @@ export class RunReaders {
   readonly #trace: number | null;
 
   constructor(
-    lab: Lab,
+    lab: ClusterLab,
     options: {
       readonly trace: number | null;
       readonly quiet: boolean;
@@ -38,7 +38,7 @@ export class RunReaders {
 
   /** Called when the script switches histories. A trace may be a pipe, so it continues with the new history's first record. */
   reset(): void {
-    this.judged = new Judged();
+    this.judged = new RunChecker();
     this.operations = new OperationLog();
     this.exports?.end();
     this.exports = this.#openExports?.();

@@ -8,7 +8,7 @@ import { ruleIdOf } from '../sim/broken-rules.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
-import { rebase, type Rebased } from '../sim/rebase.ts';
+import { rebase, type RebaseResult } from '../sim/rebase.ts';
 import type { Recording } from '../sim/recording.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros } from '../tikv/ids.ts';
@@ -17,8 +17,8 @@ import { clock } from '../projections/state/format.ts';
 import { findLinks } from '../grading/files/links.ts';
 import { divergenceWords } from '../lab/recording/divergence-words.ts';
 import { divergenceOf, droppedWords } from '../lab/recording/divergence.ts';
-import { Lab, type LabOptions, type Linking } from '../lab/lab.ts';
-import { readLink, type Moment } from '../lab/recording/moment-link.ts';
+import { ClusterLab, type LabOptions, type LinkProgress } from '../lab/lab.ts';
+import { readLink, type LinkedMoment } from '../lab/recording/moment-link.ts';
 import { printCommand } from '../lab/commands/print-command.ts';
 import {
   canonicalJson,
@@ -30,14 +30,14 @@ import {
 } from '../lab/recording/recording-format.ts';
 import { numberedCommands } from '../lab/what-if/change.ts';
 import { readWithout, runWithout } from './without.ts';
-import { ruleNaming } from '../lab/verbs/raft-looks.ts';
+import { ruleNaming } from '../lab/verbs/raft-queries.ts';
 import { demoFromRun } from '../scenes/from-run/demo-from-run.ts';
 import { Typos } from '../scenes/scene-typos.ts';
 import { Exports } from './exports.ts';
 import { RunReaders } from './run-readers.ts';
-import { summaryOf } from './summary.ts';
-import { historiesInMemory } from '../lab/histories-in-memory.ts';
-import { Progress } from './progress.ts';
+import { runSummaryOf } from './run-summary.ts';
+import { historiesInMemory } from '../lab/in-memory/memory-histories.ts';
+import { TerminalProgress } from './progress.ts';
 import { readScript, setSetting, type Script } from '../lab/recording/script.ts';
 import { orderAdvice, stopRemedies } from '../lab/script-runs/script-advice.ts';
 import { runLines, type RanLine } from '../lab/script-runs/script-run.ts';
@@ -99,24 +99,24 @@ const OPTIONS = {
 type Plan = ReturnType<typeof readPlan>;
 
 function readPlan(args: readonly string[]) {
-  const given = readOptions(args, OPTIONS, { usage: RUN_USAGE, which: 'The file is missing.' });
+  const options = readOptions(args, OPTIONS, { usage: RUN_USAGE, which: 'The file is missing.' });
   const settings: Record<string, number | boolean> = {};
-  for (const setting of given.set ?? []) {
+  for (const setting of options.set ?? []) {
     const problem = setSetting(settings, setting);
     if (problem !== null) throw new ExitError(2, problem);
   }
-  const seed = given.seed === undefined ? null : readSeed(given.seed);
-  const without = given.without === undefined ? null : readWithout(given.without);
-  const named = given.edition === undefined ? null : readEdition(given.edition);
+  const seed = options.seed === undefined ? null : readSeed(options.seed);
+  const without = options.without === undefined ? null : readWithout(options.without);
+  const named = options.edition === undefined ? null : readEdition(options.edition);
   if (named?.ok === false) throw new ExitError(2, `--edition: ${named.reason}`);
   const edition = named?.edition ?? null;
   return {
-    ...given,
+    ...options,
     settings,
     seed,
     edition,
     without,
-    broken: (given.break ?? []).flatMap(readRules),
+    broken: (options.break ?? []).flatMap(readRules),
   };
 }
 
@@ -137,7 +137,7 @@ export function readRules(text: string): string[] {
   });
 }
 
-export function readText(file: string): string {
+export function readTextOrExit(file: string): string {
   try {
     const read = readLimited(file);
     if (!read.ok) throw new Error(read.reason);
@@ -147,7 +147,7 @@ export function readText(file: string): string {
   }
 }
 
-const progress = new Progress();
+const progress = new TerminalProgress();
 
 function say(text: string): void {
   progress.clear();
@@ -212,8 +212,8 @@ async function runScript(script: Script, plan: Plan, running: RunReaders): Promi
       throw new ExitError(1, [reason, ...(await stopRemedies(lab, changed, each))].join('\n'));
     }
     warn(warnings);
-    const { telling } = running;
-    if (telling === null || answer.kind === 'nothing') continue;
+    const { telling: printer } = running;
+    if (printer === null || answer.kind === 'nothing') continue;
     if (answer.kind === 'text' && ['why', 'trace', 'traffic'].includes(answer.look?.type ?? '')) {
       say(`${clock(at).padStart(9)}  ${text.trim()}`);
       // People search this output, and would not type a no-break space between a number and its unit.
@@ -227,8 +227,8 @@ async function runScript(script: Script, plan: Plan, running: RunReaders): Promi
     );
     if (answer.kind === 'command' && answer.note)
       for (const line of answer.note.split('\n')) say(`${''.padStart(9)}  ${line}`);
-    if (answer.kind === 'command') telling.follow(answer);
-    for (const news of telling.news(lab)) say(news);
+    if (answer.kind === 'command') printer.follow(answer);
+    for (const effect of printer.news(lab)) say(effect);
   }
   warn(await orderAdvice(lab, changed, ran));
 }
@@ -247,10 +247,13 @@ async function runRecording(
   const onProgress = ({ at }: { at: Micros }) => showReplayed(at, recording.end?.at ?? 0);
   const rebased = await rebase(changed, null, { onRecords, onProgress });
   lab.attach(rebased.conductor);
-  return fitWords({ recording, hash }, rebased);
+  return divergenceLines({ recording, hash }, rebased);
 }
 
-function fitWords({ recording, hash }: RecordingFile, rebased: Rebased): readonly string[] {
+function divergenceLines(
+  { recording, hash }: RecordingFile,
+  rebased: RebaseResult,
+): readonly string[] {
   const changed = rebased.recording;
   // With another seed, edition, setting or rule, a different history is expected.
   if (
@@ -267,13 +270,13 @@ function fitWords({ recording, hash }: RecordingFile, rebased: Rebased): readonl
 
 /** Prints the result, and returns true if no check failed. */
 function printResult({ lab, judged, operations }: RunReaders): boolean {
-  const { regions, verdict, isFine } = summaryOf(lab, judged);
+  const { regions, verdict, isFine } = runSummaryOf(lab, judged);
   for (const line of ['', ...operations.lines(lab), ...regions, ...verdict]) say(line);
   return isFine;
 }
 
 /** Reads a link to a moment. Returns null if `name` is a file name. */
-function linkOf(name: string): Moment | null {
+function linkOf(name: string): LinkedMoment | null {
   const found = findLinks(name).find(({ fragment }) => fragment.startsWith('#m='));
   const link = found?.fragment ?? name;
   if (/^https?:/.test(link) && !link.includes('#m='))
@@ -291,7 +294,7 @@ export function warnOfTypos(expectation: string): void {
   warn(typos.found.map(({ message }) => `--expect: ${message}`));
 }
 
-function checkExpectations(lab: Lab, expressions: readonly string[]): boolean {
+function checkExpectations(lab: ClusterLab, expressions: readonly string[]): boolean {
   let isMet = true;
   for (const text of expressions) {
     const found = lab.evaluate(text);
@@ -328,7 +331,7 @@ function readSource(plan: Plan): Source {
 function readNamed({ name, edition }: Plan): Source {
   const link = linkOf(name);
   if (link !== null) return link;
-  const text = readText(name);
+  const text = readTextOrExit(name);
   const subcommand = SUBCOMMAND_FOR.get(/^format: *["']?([a-z-]+)\//m.exec(text)?.[1] ?? '');
   if (subcommand !== undefined)
     throw new ExitError(
@@ -341,9 +344,9 @@ function readNamed({ name, edition }: Plan): Source {
 }
 
 /** Creates a lab that parses lines according to the script's edition. */
-function labFor(source: Source, options: Pick<LabOptions, 'onLinking'> = {}): Lab {
+function labFor(source: Source, options: Pick<LabOptions, 'onLinking'> = {}): ClusterLab {
   const edition = ('script' in source ? source.script.edition : null) ?? NEWEST_EDITION;
-  return new Lab({ ...options, loom: 'lab', build: __BUILD_ID__, edition });
+  return new ClusterLab({ ...options, loom: 'lab', build: __BUILD_ID__, edition });
 }
 
 /** The recording whose commands are numbered. A script has one only after it has run. */
@@ -368,14 +371,14 @@ async function runSource(
     );
     for (const line of lines) say(line);
     await runRecording(other.rebased, { ...plan, quiet: true }, running);
-    return 'recording' in source ? fitWords(source, yours.rebased) : [];
+    return 'recording' in source ? divergenceLines(source, yours.rebased) : [];
   }
   if ('recording' in source) return runRecording(source, plan, running);
   await runScript(source.script, plan, running);
   return [];
 }
 
-async function writeDemo(file: string, lab: Lab): Promise<void> {
+async function writeDemo(file: string, lab: ClusterLab): Promise<void> {
   const run = { recording: lab.conductor.recording(), hash: lab.hash() };
   const made = await demoFromRun(run, lab.version.build);
   if (!made.ok) throw new ExitError(1, `--demo: ${made.reason}`);
@@ -383,9 +386,9 @@ async function writeDemo(file: string, lab: Lab): Promise<void> {
   warn(made.warnings);
 }
 
-async function writeLesson(file: string, lab: Lab): Promise<void> {
+async function writeLesson(file: string, lab: ClusterLab): Promise<void> {
   const { sceneFromRun } = await import('../scenes/from-run/scene-from-run.ts');
-  const { writeSceneText } = await import('../scenes/scene-text.ts');
+  const { writeSceneText } = await import('../scenes/scene-yaml.ts');
   const made = await sceneFromRun(lab.conductor.recording(), { id: 'my-run' });
   if (!made.ok) throw new ExitError(1, `--lesson: ${made.reason}`);
   writeOut(file, writeSceneText(made.scene));
@@ -402,7 +405,7 @@ export async function runFile(args: readonly string[]): Promise<void> {
   if (plan.demo !== undefined) ensureWritable(plan.demo);
   if (plan.lesson !== undefined) ensureWritable(plan.lesson);
   const trace = plan.trace === undefined ? null : openForWriting(plan.trace);
-  const onLinking = async (place: Linking | null) => {
+  const onLinking = async (place: LinkProgress | null) => {
     if (place !== null) showReplayed(place.done, place.of);
   };
   const lab = labFor(source, { onLinking });
@@ -429,7 +432,7 @@ export async function runFile(args: readonly string[]): Promise<void> {
 }
 
 /** Plays a script, a recording or a link silently, for another subcommand. */
-export async function playQuietly(name: string, isInOrder = false): Promise<Lab> {
+export async function playQuietly(name: string, isInOrder = false): Promise<ClusterLab> {
   const plan = { ...readPlan(['--quiet', '--', name]), 'in-order': isInOrder };
   const source = readSource(plan);
   const running = new RunReaders(labFor(source), { trace: null, quiet: true });

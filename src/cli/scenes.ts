@@ -9,19 +9,19 @@ import { clock } from '../projections/state/format.ts';
 import { checkScene, failuresOf } from '../scenes/check-scene.ts';
 import { examineDraft } from '../scenes/draft-mistakes.ts';
 import { goldenDifference, goldenOf, type Golden, type GoldenScene } from '../scenes/golden.ts';
-import { playScene, type Played } from '../scenes/play-scene.ts';
+import { playScene, type PlayedScene } from '../scenes/play-scene.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
 import { problemWords } from '../lab/syntax/field-path.ts';
 import type { Scene, SceneSource } from '../scenes/scene-format.ts';
 import { readScene, writeScene } from '../scenes/scene-reader.ts';
-import { failureWords, type StepAnswer } from '../scenes/scene-run.ts';
-import { readSceneText, writeSceneText, type SceneTextRead } from '../scenes/scene-text.ts';
-import type { Finding } from '../scenes/scene-warnings.ts';
-import type { Mistake } from '../scenes/yaml-text.ts';
+import { failureWords, type SceneStepResult } from '../scenes/scene-run.ts';
+import { readSceneText, writeSceneText, type SceneTextRead } from '../scenes/scene-yaml.ts';
+import type { SceneFinding } from '../scenes/scene-warnings.ts';
+import type { YamlLineProblem } from '../scenes/yaml-text.ts';
 import { sceneTitle, stepWords } from '../scenes/scene-words.ts';
 import { ExitError, readOptions } from './exit-error.ts';
 import { experimentChecks } from './experiment.ts';
-import { OperationLog } from './operations.ts';
+import { OperationLog } from './operation-log.ts';
 import { say } from './program.ts';
 import { puzzleChecks } from './puzzle.ts';
 import { readAuthored } from './read-file.ts';
@@ -43,7 +43,7 @@ export async function runScene(args: readonly string[]): Promise<void> {
   say(`${sceneTitle(scene)} (${scene.id}, seed ${scene.seed}, ${scene.cluster.stores} stores)\n`);
   const operations = new OperationLog();
   const { steps, hash, lab } = await playScene(scene, {
-    told: (step) => printStep(scene, step),
+    onStep: (step) => printStep(scene, step),
     onRecord: (from, record) => operations.take(from, record),
   });
   if (save !== undefined) writeFileSync(save, `${lab.export()}\n`);
@@ -76,13 +76,13 @@ export async function checkFiles(names: readonly string[]): Promise<void> {
     throw new ExitError(1, `${wrong} ${wrong === 1 ? 'thing is' : 'things are'} wrong.`);
 }
 
-export function labelOf({ ok, isAdvice }: Finding): string {
+export function labelOf({ ok, isAdvice }: SceneFinding): string {
   if (!ok) return 'WRONG';
   return isAdvice ? 'NOTE ' : 'ok   ';
 }
 
 /** Prints the title first, because checking takes a while. */
-async function checksOf(name: string): Promise<readonly Finding[]> {
+async function checksOf(name: string): Promise<readonly SceneFinding[]> {
   const ofExperiment = await experimentChecks(name);
   if (ofExperiment !== null) return ofExperiment;
   const ofPuzzle = await puzzleChecks(name);
@@ -104,7 +104,7 @@ async function checksOf(name: string): Promise<readonly Finding[]> {
   return [...lostIn(cuts), ...(await checkScene(scene))];
 }
 
-const lostIn = (cuts: readonly Mistake[] = []): Finding[] =>
+const lostIn = (cuts: readonly YamlLineProblem[] = []): SceneFinding[] =>
   cuts.map(({ line, message }) => ({ ok: false, says: `line ${line}: ${message}` }));
 
 const ids = (): string => BUILT_IN.map(({ id }) => id).join(', ');
@@ -134,7 +134,7 @@ function sceneOf(source: SceneSource): Scene {
   return read.scene;
 }
 
-function printStep(scene: Scene, step: StepAnswer): void {
+function printStep(scene: Scene, step: SceneStepResult): void {
   if (!step.ok) return;
   const at = clock(step.at * 1000).padStart(9);
   for (const line of step.lines) say(`${' '.repeat(11)}> ${line}`);
@@ -143,9 +143,9 @@ function printStep(scene: Scene, step: StepAnswer): void {
 
 /** Plays every scene and compares it with its golden values; `--golden` updates them. */
 export async function checkScenes(args: readonly string[]): Promise<void> {
-  const stranger = args.find((word) => word !== '--golden');
-  if (stranger !== undefined)
-    throw new ExitError(2, `Unknown option ${stranger}. Usage: scenes [--golden]`);
+  const unknown = args.find((word) => word !== '--golden');
+  if (unknown !== undefined)
+    throw new ExitError(2, `Unknown option ${unknown}. Usage: scenes [--golden]`);
   const writes = args.includes('--golden');
   const golden = writes ? {} : readGolden();
   const found: Record<string, GoldenScene> = {};
@@ -169,7 +169,7 @@ export async function checkScenes(args: readonly string[]): Promise<void> {
 }
 
 /** If `golden` is null, the run is not compared with it. */
-function verdictOf(played: Played, golden: GoldenScene | undefined | null): string | null {
+function verdictOf(played: PlayedScene, golden: GoldenScene | undefined | null): string | null {
   const failed = played.steps.find((step) => !step.ok);
   if (failed !== undefined && !failed.ok) return failureWords(failed);
   return golden === null ? null : goldenDifference(golden, goldenOf(played));

@@ -19,8 +19,8 @@ import { OUTCOMES } from '../schedules/runs/outcome.ts';
 import { MODES } from '../sim/mark.ts';
 import { ExitError, parseOptions } from './exit-error.ts';
 import { say, wholeNumber } from './program.ts';
-import { Progress } from './progress.ts';
-import { readText } from './run.ts';
+import { TerminalProgress } from './progress.ts';
+import { readTextOrExit } from './run.ts';
 import { jobCount, withThreads } from './threads.ts';
 import { writeOut } from './write-file.ts';
 
@@ -53,7 +53,7 @@ const OPTIONS = {
   jobs: { type: 'string' },
 } as const;
 
-type Given = ReturnType<typeof parseOptions<typeof OPTIONS>>['values'];
+type ScheduleFlags = ReturnType<typeof parseOptions<typeof OPTIONS>>['values'];
 
 interface Report {
   readonly data: unknown;
@@ -70,7 +70,7 @@ const MARKS: Readonly<Record<ScheduleOutcome, string>> = {
   wrong: 'X',
 };
 /** The maximum length of a row of marks, and how much of a line an error shows on each side of its position. */
-const ROOM = 50;
+const WIDTH = 50;
 const FILE_NAME = /^[^()[\]=:\n]*(?:\.\p{L}{2,}|[\\/][^()[\]=\n]*)$|^\p{L}:\\/u;
 
 export async function scheduleCommand(args: string[]): Promise<void> {
@@ -94,13 +94,13 @@ export async function scheduleCommand(args: string[]): Promise<void> {
     throw new ExitError(1, `These safety checks failed: ${[...new Set(broken)].join(', ')}.`);
 }
 
-function planOf(name: string, { mode, without, ...given }: Given): ReadPlan {
+function planOf(name: string, { mode, without, ...given }: ScheduleFlags): ReadPlan {
   const named = given.edition === undefined ? null : readEdition(given.edition);
   if (named?.ok === false) throw new ExitError(2, `--edition: ${named.reason}`);
   const number = given.transaction?.replace(/^T/i, '');
   const transaction = number === undefined ? number : wholeNumber('transaction', number);
   const isFile = exampleNamed(name) === undefined && (name === '-' || existsSync(name));
-  const text = isFile ? readText(name) : name;
+  const text = isFile ? readTextOrExit(name) : name;
   const options = { mode, without, edition: named?.edition, transaction };
   const read = readPlan(text, options, ['transaction']);
   if (read.ok) return read;
@@ -118,9 +118,9 @@ function marked(text: string, from: number, to: number): string {
   const before = lines.at(-1) ?? '';
   const [rest = ''] = text.slice(from).split(/[\r\n]/, 1);
   const visible = (part: string): string => escapeControls(part.replaceAll('\t', ' '));
-  const cut = cutsAround(before, Math.max(0, before.length - ROOM)).after;
+  const cut = cutsAround(before, Math.max(0, before.length - WIDTH)).after;
   const lead = visible(`${cut > 0 ? '…' : ''}${before.slice(cut)}`);
-  const shown = clipped(rest, ROOM);
+  const shown = clipped(rest, WIDTH);
   const carets = '^'.repeat(Math.max(1, lengthInLetters(visible(shown.slice(0, to - from)))));
   const heading = `${lines.length}, column ${Array.from(before).length + 1}:`;
   return `${heading}\n${lead}${visible(shown)}\n${' '.repeat(lengthInLetters(lead))}${carets}`;
@@ -133,7 +133,12 @@ const safeJson = (data: unknown): string =>
   );
 
 /** An example tells its story first, and names its anomaly only afterward. */
-function framed(name: string, { plan }: ReadPlan, blocks: readonly string[], given: Given): string {
+function framed(
+  name: string,
+  { plan }: ReadPlan,
+  blocks: readonly string[],
+  given: ScheduleFlags,
+): string {
   const example = exampleNamed(name);
   const without = plan.without === undefined ? '' : `\nSwitched off: ${given.without}`;
   const isUntried = example?.mode !== plan.mode && given.mode === undefined && !given.orders;
@@ -146,7 +151,7 @@ function framed(name: string, { plan }: ReadPlan, blocks: readonly string[], giv
   return safeLines(all.filter(Boolean).join('\n\n'));
 }
 
-async function oneOrder({ plan }: ReadPlan, { save }: Given): Promise<Report> {
+async function oneOrder({ plan }: ReadPlan, { save }: ScheduleFlags): Promise<Report> {
   const data = await scheduleResults(plan);
   const { table, end, outcome, verdict, broken } = data;
   if (save !== undefined) writeOut(save, `${data.recording}\n`);
@@ -162,11 +167,11 @@ async function oneOrder({ plan }: ReadPlan, { save }: Given): Promise<Report> {
   return { data, blocks, broken };
 }
 
-async function everyOrder({ plan }: ReadPlan, given: Given, jobs: number): Promise<Report> {
+async function everyOrder({ plan }: ReadPlan, given: ScheduleFlags, jobs: number): Promise<Report> {
   const list = listOrders(plan.schedule);
   const isChosen = given.mode !== undefined;
   const modes = isChosen || list.total > ALL_MODES_MAX ? [plan.mode] : MODES;
-  const progress = new Progress();
+  const progress = new TerminalProgress();
   const rows: OrderResults[] = [];
   await withThreads(list.total * modes.length < THREADED_MIN ? 1 : jobs, async (threads) => {
     for (const mode of modes) {
@@ -178,7 +183,7 @@ async function everyOrder({ plan }: ReadPlan, given: Given, jobs: number): Promi
   progress.clear();
   const grid = rows.flatMap(({ mode, orders, counts, isSample }) => {
     const marks = orders.map(({ outcome }) => MARKS[outcome]).join('');
-    const [first = '', ...more] = marks.match(new RegExp(`.{1,${ROOM}}`, 'g')) ?? [];
+    const [first = '', ...more] = marks.match(new RegExp(`.{1,${WIDTH}}`, 'g')) ?? [];
     const words = countWords(counts, isSample).join(', ');
     return [[mode, first, words], ...more.map((line) => ['', line])];
   });

@@ -2,17 +2,17 @@
 // true.
 
 import { isTrue } from '../base/expression-interpreter.ts';
-import type { Lab } from '../lab/lab.ts';
+import type { ClusterLab } from '../lab/lab.ts';
 import { writeRecording } from '../lab/recording/recording-format.ts';
 import { clock, plural } from '../projections/state/format.ts';
 import type { Recording } from '../sim/recording.ts';
 import { conditions, firstHarm, tryRecording } from '../storm/shrink/harm.ts';
 import { shrink, SHRINK_LIMIT } from '../storm/shrink/shrink.ts';
-import { endOf } from '../storm/shrink/edits.ts';
+import { recordingEnd } from '../storm/shrink/edits.ts';
 import { reproductionText } from '../storm/shrink/reproduction-words.ts';
 import { ExitError, readOptions } from './exit-error.ts';
 import { say, wholeNumber } from './program.ts';
-import { Progress } from './progress.ts';
+import { TerminalProgress } from './progress.ts';
 import { playQuietly, warnOfTypos } from './run.ts';
 import { ensureWritable, writeOut } from './write-file.ts';
 
@@ -32,7 +32,7 @@ const OPTIONS = {
   'in-order': { type: 'boolean' },
 } as const;
 
-function checkTrue(lab: Lab, text: string): void {
+function checkTrue(lab: ClusterLab, text: string): void {
   const found = lab.evaluate(text);
   if (!found.ok) throw new ExitError(2, `--expect ${text}: ${found.reason}`);
   warnOfTypos(text);
@@ -45,25 +45,30 @@ function checkTrue(lab: Lab, text: string): void {
 }
 
 const sizeWords = (recording: Recording): string =>
-  `${plural(recording.commands.length, 'command')} in ${clock(endOf(recording))} s`;
+  `${plural(recording.commands.length, 'command')} in ${clock(recordingEnd(recording))} s`;
 
 export async function shrinkFile(args: string[]): Promise<void> {
-  const given = readOptions(args, OPTIONS, { usage: SHRINK_USAGE, which: 'The file is missing.' });
-  const { name, expect = [], save, runs } = given;
+  const options = readOptions(args, OPTIONS, {
+    usage: SHRINK_USAGE,
+    which: 'The file is missing.',
+  });
+  const { name, expect = [], save, runs } = options;
   const limit = runs === undefined ? {} : { runs: wholeNumber('runs', runs), records: Infinity };
   if (save !== undefined) ensureWritable(save);
-  const lab = await playQuietly(name, given['in-order']);
+  const lab = await playQuietly(name, options['in-order']);
   for (const text of expect) checkTrue(lab, text);
-  const whole = lab.conductor.recording();
+  const original = lab.conductor.recording();
   const target = expect.length === 0 ? null : conditions(expect);
   const reproduction =
-    target === null ? await firstHarm(whole) : (await tryRecording(whole, target)).reproduction;
+    target === null
+      ? await firstHarm(original)
+      : (await tryRecording(original, target)).reproduction;
   if (reproduction === null)
     throw new ExitError(
       1,
       `No safety check fails in this run, so there is nothing to keep. Say what must stay true, as in --expect "region('r1').term >= 8".`,
     );
-  const progress = new Progress();
+  const progress = new TerminalProgress();
   const shrunk = await shrink(reproduction, {
     ...(target && { target }),
     limit,
@@ -74,7 +79,7 @@ export async function shrinkFile(args: string[]): Promise<void> {
   if (save !== undefined) writeOut(save, `${writeRecording(shrunk.recording, shrunk.hash)}\n`);
   say(`${reproductionText(shrunk)}\n`);
   say(
-    `Shrunk from ${sizeWords(whole)} to ${sizeWords(shrunk.recording)}, with ${plural(shrunk.runs, 'run')}.`,
+    `Shrunk from ${sizeWords(original)} to ${sizeWords(shrunk.recording)}, with ${plural(shrunk.runs, 'run')}.`,
   );
   if (!shrunk.isFinished) say('The limit was reached. Shrink the result again, or raise --runs.');
   say(`hash ${shrunk.hash}`);

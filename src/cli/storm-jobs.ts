@@ -5,8 +5,8 @@ import { isMainThread } from 'node:worker_threads';
 import {
   findFailure,
   findReproduction,
-  type Found,
-  type Search,
+  type StormSearchResult,
+  type ReproductionSearch,
 } from '../storm/shrink/find-reproduction.ts';
 import { firstHarm, type Reproduction } from '../storm/shrink/harm.ts';
 import { runLostMajority } from '../storm/lost-majority/lost-majority.ts';
@@ -15,7 +15,7 @@ import { runStorm, type StormPlan } from '../storm/profiles/kinds.ts';
 import { STORES_IN_TURN } from '../storm/profiles/profiles.ts';
 import { SAFE_TS_MIXES, whyHarmless } from '../storm/storm-rules.ts';
 import type { StormResult } from '../storm/run/storm-run.ts';
-import { drawMix, staleReadMix, trafficMix, type Mix } from '../storm/mixed/mix.ts';
+import { drawMix, staleReadMix, trafficMix, type StormMix } from '../storm/mixed/mix.ts';
 import { runSwarm } from '../storm/mixed/mixed-storm.ts';
 
 const MIXES = { swarm: drawMix, 'stale-reads': staleReadMix, traffic: trafficMix };
@@ -25,14 +25,14 @@ export interface StormJob {
   readonly seed: number;
   readonly profile: StormPlan['profile'] | MixedProfile | 'lost-majority';
   /** Command-line overrides of the values that a mix draws or a profile assumes. */
-  readonly given: Partial<Pick<Mix, 'seconds' | 'stores' | 'clients'>>;
+  readonly given: Partial<Pick<StormMix, 'seconds' | 'stores' | 'clients'>>;
   readonly broken: readonly string[];
   readonly shrinks: boolean;
 }
 
 interface RuleJob {
   readonly rule: string;
-  readonly search: Search;
+  readonly search: ReproductionSearch;
   readonly shrinks: boolean;
 }
 
@@ -41,7 +41,7 @@ const SHRINK_RECORDS = 2_000_000;
 
 export const isMixed = (profile: StormJob['profile']): profile is MixedProfile => profile in MIXES;
 
-export function mixOf({ seed, profile, given, broken }: StormJob): Mix {
+export function mixOf({ seed, profile, given, broken }: StormJob): StormMix {
   const [aimed = drawMix] = broken.flatMap((name) => SAFE_TS_MIXES[name] ?? []);
   return { ...(profile !== 'swarm' && isMixed(profile) ? MIXES[profile] : aimed)(seed), ...given };
 }
@@ -77,7 +77,7 @@ function stopwatch(): () => string {
 }
 
 /** Returns null for a rule that is harmless to switch off alone. */
-async function rule(job: RuleJob): Promise<(Found & { readonly took: string }) | null> {
+async function rule(job: RuleJob): Promise<(StormSearchResult & { readonly took: string }) | null> {
   if (whyHarmless(job.rule) !== null) return null;
   const took = stopwatch();
   const { storms, first, reproduction } = await (job.shrinks ? findReproduction : findFailure)(

@@ -7,10 +7,10 @@ import { parseArgs } from 'node:util';
 import { writeRecording } from '../lab/recording/recording-format.ts';
 import { plural } from '../projections/state/format.ts';
 import { RULE_NAMES } from '../sim/broken-rules.ts';
-import type { Search } from '../storm/shrink/find-reproduction.ts';
+import type { ReproductionSearch } from '../storm/shrink/find-reproduction.ts';
 import type { Reproduction } from '../storm/shrink/harm.ts';
 import { drawLoss, lossText } from '../storm/lost-majority/plan.ts';
-import { BANKS, PROFILES } from '../storm/profiles/profiles.ts';
+import { BANK_PROFILES, PROFILES } from '../storm/profiles/profiles.ts';
 import { profileFor, rulesToTry, whyHarmless } from '../storm/storm-rules.ts';
 import { KNOWN_CAUSES, StormCounts } from '../storm/run/storm-run.ts';
 import { reproductionText } from '../storm/shrink/reproduction-words.ts';
@@ -20,7 +20,7 @@ import { ExitError } from './exit-error.ts';
 import { say, wholeNumber } from './program.ts';
 import { readRules } from './run.ts';
 import { isMixed, mixOf, type StormJob } from './storm-jobs.ts';
-import { inOrder, jobCount } from './threads.ts';
+import { runInOrder, jobCount } from './threads.ts';
 
 export const STORM_USAGE = `loom storm [--seeds N] [--from S] [--seconds V] [--stores N] [--clients N] [--profile NAME] [--break RULE] [--save FOLDER] [--save-all]
            [--jobs N] [--no-shrink]
@@ -32,7 +32,7 @@ export const STORM_USAGE = `loom storm [--seeds N] [--from S] [--seconds V] [--s
   --clients N    1 to 4 (drawn; 3 with a profile)
   --profile P    swarm, the default: each storm draws its own mix of features, faults and settings
                  ${PROFILES.join(', ')}
-                 each (those in turn), ${BANKS.join(', ')}, generic, splits
+                 each (those in turn), ${BANK_PROFILES.join(', ')}, generic, splits
                  held: a bank whose commits stop at each step, with some transactions at read committed
                  readers: transactions stay open through long outages, while garbage is collected
                  traffic: a mixed storm on busy stores, which must recover when the load ends
@@ -47,7 +47,7 @@ export const STORM_USAGE = `loom storm [--seeds N] [--from S] [--seconds V] [--s
 
 const KINDS = [
   ...PROFILES,
-  ...BANKS,
+  ...BANK_PROFILES,
   'generic',
   'splits',
   'readers',
@@ -78,7 +78,7 @@ const NOT_SHRUNK =
 const lengthOf = ({ recording }: Reproduction): string =>
   plural(recording.commands.length, 'command');
 
-interface Way {
+interface StormRunOptions {
   readonly threads: number;
   readonly shrinks: boolean;
   readonly folder: string | undefined;
@@ -88,11 +88,24 @@ interface Way {
  * Switches off each rule in turn, and runs storms to see whether a safety check fails without it. Returns the exit
  * code, which is 1 if no storm fails for some rule that is not known to be harmless.
  */
-async function breakEach(names: readonly string[], search: Search, way: Way): Promise<number> {
+async function breakEach(
+  names: readonly string[],
+  search: ReproductionSearch,
+  runOptions: StormRunOptions,
+): Promise<number> {
   const rules = rulesToTry(names);
-  const jobs = (index: number) => ({ rule: rules[index] ?? '', search, shrinks: way.shrinks });
+  const jobs = (index: number) => ({
+    rule: rules[index] ?? '',
+    search,
+    shrinks: runOptions.shrinks,
+  });
   let missed = 0;
-  for await (const [{ rule }, found] of inOrder('rule', rules.length, jobs, way.threads)) {
+  for await (const [{ rule }, found] of runInOrder(
+    'rule',
+    rules.length,
+    jobs,
+    runOptions.threads,
+  )) {
     const name = rule.replace(/^mut:/, '');
     if (found === null) {
       say(`${name.padEnd(31)} does no harm alone: ${whyHarmless(rule)}`);
@@ -104,9 +117,11 @@ async function breakEach(names: readonly string[], search: Search, way: Way): Pr
     if (first === null) missed += 1;
     else if (reproduction !== null) {
       const cost = `${plural(storms, 'storm')}, ${took}`;
-      const file = way.folder && save(way.folder, `story-${name.replace('/', '-')}`, reproduction);
+      const file =
+        runOptions.folder &&
+        save(runOptions.folder, `story-${name.replace('/', '-')}`, reproduction);
       say(`  shrunk to ${lengthOf(reproduction)} (${cost})${file ? `; recording in ${file}` : ''}`);
-    } else if (way.shrinks) say(NOT_SHRUNK);
+    } else if (runOptions.shrinks) say(NOT_SHRUNK);
   }
   return missed === 0 ? 0 : 1;
 }
@@ -143,10 +158,10 @@ export async function runStorms(args: string[]): Promise<number> {
     );
   const threads = jobCount(options.jobs);
   const shrinks = !options['no-shrink'];
-  const way = { threads, shrinks, folder: options.save };
+  const runOptions = { threads, shrinks, folder: options.save };
   const search = { from, seeds, seconds: given.seconds ?? 60 };
-  if (options.break.includes('all')) return breakEach(RULE_NAMES, search, way);
-  if (options.break.includes('corrections')) return breakEach(CORRECTIONS, search, way);
+  if (options.break.includes('all')) return breakEach(RULE_NAMES, search, runOptions);
+  if (options.break.includes('corrections')) return breakEach(CORRECTIONS, search, runOptions);
   const broken = options.break.flatMap(readRules);
   const folder = options.save ?? '.';
   const jobs = (index: number): StormJob => {
@@ -157,7 +172,7 @@ export async function runStorms(args: string[]): Promise<number> {
   const totals = new StormCounts();
   const began = performance.now();
   let failed = 0;
-  for await (const [job, result] of inOrder('storm', seeds, jobs, threads)) {
+  for await (const [job, result] of runInOrder('storm', seeds, jobs, threads)) {
     const { seed, profile } = job;
     const { breaches, recording, counts, reproduction } = result;
     if (isMixed(profile)) say(`seed ${seed}: ${mixText(mixOf(job))}`);
@@ -170,7 +185,7 @@ export async function runStorms(args: string[]): Promise<number> {
     failed += 1;
     say(`${name}: ${breaches.length} broken promises; recording in ${file}`);
     if (profile === 'lost-majority') say(`  ${lossText(drawLoss(seed, given.stores))}`);
-    for (const breach of breaches.slice(0, 5)) say(`  ${breach}`);
+    for (const violation of breaches.slice(0, 5)) say(`  ${violation}`);
     if (reproduction !== null) {
       say(
         `  shrunk to ${lengthOf(reproduction)}, in ${save(folder, `storm-${name}.shrunk`, reproduction)}`,

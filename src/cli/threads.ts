@@ -70,7 +70,7 @@ export async function withThreads<Answer>(
 }
 
 /** Runs `count` jobs on up to `threads` threads, and yields each with its result, in job order. */
-export async function* inOrder<Kind extends keyof Jobs>(
+export async function* runInOrder<Kind extends keyof Jobs>(
   kind: Kind,
   count: number,
   jobAt: (index: number) => Job<Kind>,

@@ -2,14 +2,14 @@
 // can occur, and groups those cases into a table by kind.
 
 import type { Expression } from '../base/expression.ts';
-import { filledIn, ruleSays, type Facts, type FlatRule } from '../base/flat-rule.ts';
+import { filledIn, evaluateRule, type Facts, type FlatRule } from '../base/flat-rule.ts';
 import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
-import { checkAnswer, type Exercise, type Fact, type Mistake } from './exercise.ts';
-import { everyCase, mistakeIn, placeOf } from './outcomes.ts';
+import { checkAnswer, type Exercise, type Fact, type RuleMistakeAdvice } from './exercise.ts';
+import { everyCase, mistakeIn, caseIndexOf } from './outcomes.ts';
 import type { WrongCase } from './verdict.ts';
 
 /** Compiles one of the exercise's own expressions, which were validated when it was read. */
-export function ownRule(exercise: Exercise, text: string): FlatRule {
+export function compileExerciseRule(exercise: Exercise, text: string): FlatRule {
   const compiled = checkAnswer(exercise, text);
   if (!compiled.ok)
     throw new Error(`${exercise.name}: ${text}: ${mistakeWords(compiled.problem.mistake)}`);
@@ -23,33 +23,33 @@ export function ownRule(exercise: Exercise, text: string): FlatRule {
 export function rightAnswers(exercise: Exercise): (facts: Facts) => boolean | null {
   const { outcomes } = exercise;
   if (outcomes === undefined) {
-    const right = ownRule(exercise, exercise.answer);
-    return (facts) => ruleSays(right, facts);
+    const right = compileExerciseRule(exercise, exercise.answer);
+    return (facts) => evaluateRule(right, facts);
   }
   return (facts) => {
-    const outcome = outcomes.answers[placeOf(exercise.facts, facts) ?? -1] ?? '-';
+    const outcome = outcomes.answers[caseIndexOf(exercise.facts, facts) ?? -1] ?? '-';
     return outcome === '-' ? null : outcome === 'y';
   };
 }
 
 /** Whether a cluster can ever ask the rule about these facts. */
 export const canOccur = (exercise: Exercise, facts: Facts): boolean =>
-  ruleSays(ownRule(exercise, exercise.possible), facts);
+  evaluateRule(compileExerciseRule(exercise, exercise.possible), facts);
 
 function combinations(exercise: Exercise, facts: readonly Fact[]): Facts[] {
-  const possible = ownRule(exercise, exercise.possible);
-  return everyCase(facts).filter((each) => ruleSays(possible, each));
+  const possible = compileExerciseRule(exercise, exercise.possible);
+  return everyCase(facts).filter((each) => evaluateRule(possible, each));
 }
 
-interface Sorted {
+interface SortedCases {
   readonly all: readonly Facts[];
   /** The cases by row and column, each list starting with the one nearest to the exercise's example. */
   readonly cells: readonly (readonly (readonly Facts[])[])[];
 }
 
-const sorted = new WeakMap<Exercise, Sorted>();
+const sorted = new WeakMap<Exercise, SortedCases>();
 
-function sortedCases(exercise: Exercise): Sorted {
+function sortedCases(exercise: Exercise): SortedCases {
   const known = sorted.get(exercise);
   if (known !== undefined) return known;
   const distance = (facts: Facts): number => distanceBetween(exercise, facts, exercise.example);
@@ -58,8 +58,8 @@ function sortedCases(exercise: Exercise): Sorted {
     .toSorted((a, b) => a.far - b.far)
     .map(({ facts }) => facts);
   const among = (cases: readonly Facts[], when: string): Facts[] => {
-    const rule = ownRule(exercise, when);
-    return cases.filter((facts) => ruleSays(rule, facts));
+    const rule = compileExerciseRule(exercise, when);
+    return cases.filter((facts) => evaluateRule(rule, facts));
   };
   const cells = exercise.table.rows
     .map((row) => among(all, row.when))
@@ -74,20 +74,20 @@ export const smallCases = (exercise: Exercise): readonly Facts[] => sortedCases(
 export const hasKinds = ({ table }: Exercise): boolean =>
   table.rows.length * table.columns.length > 1;
 
-export interface Cell {
+export interface CaseTableCell {
   readonly says: 'yes' | 'no' | 'depends';
   /** A case of this kind, to load into the picture. */
   readonly example: Facts;
 }
 
 /** The rule's answer to each kind of case, by row and column. A kind that cannot occur is null. */
-export function caseTable(exercise: Exercise, rule: FlatRule): (Cell | null)[][] {
+export function caseTable(exercise: Exercise, rule: FlatRule): (CaseTableCell | null)[][] {
   return sortedCases(exercise).cells.map((row) =>
     row.map((cases) => {
       const [example] = cases;
       if (example === undefined) return null;
-      const first = ruleSays(rule, example);
-      const isMixed = cases.some((facts) => ruleSays(rule, facts) !== first);
+      const first = evaluateRule(rule, example);
+      const isMixed = cases.some((facts) => evaluateRule(rule, facts) !== first);
       return { says: isMixed ? 'depends' : first ? 'yes' : 'no', example };
     }),
   );
@@ -95,7 +95,8 @@ export function caseTable(exercise: Exercise, rule: FlatRule): (Cell | null)[][]
 
 /** The row and column that these facts belong to. Each is -1 if none fits. */
 export function cellOf(exercise: Exercise, facts: Facts): { row: number; column: number } {
-  const fits = ({ when }: { when: string }): boolean => ruleSays(ownRule(exercise, when), facts);
+  const fits = ({ when }: { when: string }): boolean =>
+    evaluateRule(compileExerciseRule(exercise, when), facts);
   return {
     row: exercise.table.rows.findIndex(fits),
     column: exercise.table.columns.findIndex(fits),
@@ -153,16 +154,16 @@ function farCases(exercise: Exercise): readonly Facts[] {
   return cases;
 }
 
-export interface Compared {
+export interface CaseComparison {
   readonly total: number;
   readonly differing: number;
   /** Null if the rule agrees with the right one on every case. */
   readonly wrongCase: WrongCase | null;
 }
 
-export function compareOnCases(exercise: Exercise, rule: FlatRule): Compared {
+export function compareOnCases(exercise: Exercise, rule: FlatRule): CaseComparison {
   const right = rightAnswers(exercise);
-  const differs = (facts: Facts): boolean => right(facts) === !ruleSays(rule, facts);
+  const differs = (facts: Facts): boolean => right(facts) === !evaluateRule(rule, facts);
   const { all, cells } = sortedCases(exercise);
   const kinds = hasKinds(exercise)
     ? cells.flat().filter((cases) => cases.length > 0)
@@ -175,15 +176,17 @@ export function compareOnCases(exercise: Exercise, rule: FlatRule): Compared {
   return {
     total: kinds.length,
     differing: Math.max(1, kinds.filter((cases) => cases.some(differs)).length),
-    wrongCase: { facts, said: ruleSays(rule, facts), filledIn: filledIn(rule.text, facts) },
+    wrongCase: { facts, said: evaluateRule(rule, facts), filledIn: filledIn(rule.text, facts) },
   };
 }
 
-export function mistakeAt(exercise: Exercise, facts: Facts): Mistake | null {
+export function mistakeAt(exercise: Exercise, facts: Facts): RuleMistakeAdvice | null {
   const { mistakes, outcomes } = exercise;
   if (outcomes?.mistakes !== undefined)
     return mistakes[mistakeIn(exercise.facts, outcomes, facts) ?? -1] ?? null;
-  return mistakes.find(({ when }) => ruleSays(ownRule(exercise, when), facts)) ?? null;
+  return (
+    mistakes.find(({ when }) => evaluateRule(compileExerciseRule(exercise, when), facts)) ?? null
+  );
 }
 
 /** Numbers count by their difference, and any other fact that differs counts as 1. */

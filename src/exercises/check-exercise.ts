@@ -5,7 +5,7 @@ import { t } from '../language/translate.ts';
 import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
 import { yesOrNo } from '../projections/topics/rules/written-words.ts';
 import { studentsCopyWords } from '../scenes/for-students.ts';
-import type { Finding } from '../scenes/scene-warnings.ts';
+import type { SceneFinding } from '../scenes/scene-warnings.ts';
 import type { ExerciseFile } from './exercise-file.ts';
 import type { Exercise } from './exercise.ts';
 import { playScenario } from './play-scenario.ts';
@@ -13,7 +13,7 @@ import { playStorm } from './play-storm.ts';
 import { judgeRule } from './referee.ts';
 import { scenariosOf } from './scenarios.ts';
 import type { VerdictKind } from './verdict.ts';
-import type { Witness } from './witness.ts';
+import type { RuleWitness } from './witness.ts';
 
 const VERDICTS: Readonly<Record<VerdictKind, () => string>> = {
   unsafe: () => t('unsafe'),
@@ -28,7 +28,7 @@ const STORMS_TO_COMPARE = 6;
 export async function checkExercise(
   { exercise, right, wrong }: ExerciseFile,
   given: Exercise = exercise,
-): Promise<Finding[]> {
+): Promise<SceneFinding[]> {
   if (exercise.outcomes !== undefined) return [{ ok: false, says: studentsCopyWords() }];
   const checks = await checkRuns(exercise);
   const tries = [
@@ -50,9 +50,9 @@ export async function checkExercise(
 }
 
 /** The scenarios must play, and the answer must match TiKV's whenever a run evaluates the rule. */
-async function checkRuns(exercise: Exercise): Promise<Finding[]> {
-  const checks: Finding[] = [];
-  const witnesses: Witness[] = [];
+async function checkRuns(exercise: Exercise): Promise<SceneFinding[]> {
+  const checks: SceneFinding[] = [];
+  const witnesses: RuleWitness[] = [];
   for (const scenario of scenariosOf(exercise)) {
     const { witness, brokeOff } = await playScenario(exercise, exercise.answer, scenario);
     witnesses.push(witness);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { compareOnCases, ownRule } from './cases.ts';
+import { compareOnCases, compileExerciseRule } from './cases.ts';
 import { readExercise } from './exercise-file.ts';
-import { differs } from './verdict-words.ts';
+import { differsFinding } from './verdict-words.ts';
 
 const FIELDS = {
   format: 'loom-rule/1',
@@ -48,8 +48,8 @@ test('a rule that differs gets its case, both answers, and the advice for that c
     mistakes: [1, 2, 3].map((n) => ({ when: `index == ${n}`, cost: `Cost ${n}.`, think: `${n}?` })),
   });
   if (!file.ok) throw new Error(file.reason);
-  const rule = ownRule(file.exercise, 'index > committed');
-  const found = differs(file.exercise, rule, compareOnCases(file.exercise, rule).wrongCase!);
+  const rule = compileExerciseRule(file.exercise, 'index > committed');
+  const found = differsFinding(file.exercise, rule, compareOnCases(file.exercise, rule).wrongCase!);
   expect(found).toMatchObject({ kind: 'differs', think: '2?' });
   expect(found.text).toMatch(/index = 2, committed = 2.*rule says no.*Raft says yes\. Cost 2/);
 });

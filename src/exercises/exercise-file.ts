@@ -5,7 +5,7 @@ import { closestWord } from '../base/closest-word.ts';
 import { type FactType, type FactValue } from '../base/flat-rule.ts';
 import { clusterShapeProblem, refuse, type Read } from '../lab/recording/recording-format.ts';
 import { readShape } from '../lab/syntax/schema-problem.ts';
-import { inLanguage, type Text } from '../language/authored.ts';
+import { inLanguage, type LocalizedText } from '../language/authored.ts';
 import { inEnglish, paragraph, perLanguage, t } from '../language/translate.ts';
 import { series, suggestion } from '../projections/state/format.ts';
 import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
@@ -17,8 +17,8 @@ import {
   checkAnswer,
   type Exercise,
   type Fact,
-  type Kind,
-  type Mistake,
+  type CaseKind,
+  type RuleMistakeAdvice,
 } from './exercise.ts';
 import { asSentence } from '../projections/topics/wording/line.ts';
 import { inLanguages } from '../scenes/field-schemas.ts';
@@ -151,7 +151,7 @@ export interface ExerciseFile {
 }
 
 /** Thrown to stop reading at the first problem. `readExercise` catches it and returns a refusal. */
-class Refused extends Error {
+class ExerciseError extends Error {
   readonly path: readonly (string | number)[];
 
   constructor(path: readonly (string | number)[], message: string) {
@@ -164,7 +164,7 @@ class Refused extends Error {
   }
 }
 
-export type ExerciseRead = Read<ExerciseFile> & { readonly path?: Refused['path'] };
+export type ExerciseRead = Read<ExerciseFile> & { readonly path?: ExerciseError['path'] };
 
 /** Validates an exercise file. Invalid input results in a refusal, never in an exception. */
 export function readExercise(data: unknown): ExerciseRead {
@@ -172,7 +172,7 @@ export function readExercise(data: unknown): ExerciseRead {
     const file = fileOf(data);
     return { ok: true, exercise: exerciseIn(file), right: file.right, wrong: file.wrong, file };
   } catch (thrown) {
-    if (!(thrown instanceof Refused)) throw thrown;
+    if (!(thrown instanceof ExerciseError)) throw thrown;
     return { ...refuse(thrown.message), path: thrown.path };
   }
 }
@@ -187,7 +187,7 @@ export function exerciseIn(file: File): Exercise {
 }
 
 /** The description that a teacher gave a fact, in all its languages. */
-export function writtenAbout({ facts }: File, name: string): Text | undefined {
+export function writtenAbout({ facts }: File, name: string): LocalizedText | undefined {
   const fact = facts?.[name];
   return fact !== undefined && hasValues(fact) ? fact.about : fact;
 }
@@ -202,8 +202,11 @@ function fileOf(data: unknown): File {
   if (read.ok) return read.value;
   const { path, message } = read.problem;
   if (path.length === 0)
-    throw new Refused([], t('An exercise begins with `format: {format}`.', { format: FORMAT }));
-  throw new Refused(path, message);
+    throw new ExerciseError(
+      [],
+      t('An exercise begins with `format: {format}`.', { format: FORMAT }),
+    );
+  throw new ExerciseError(path, message);
 }
 
 const oneOf = (word: string, known: readonly string[]): string =>
@@ -230,7 +233,7 @@ const modelOf = ({ rule }: File): Exercise | undefined =>
  * Returns a fact's description in the current language. The students' copy of a file contains the built-in descriptions
  * in English, so a description that matches the built-in one gets the built-in translation.
  */
-function aboutOf(file: File, name: string, about: Text): string {
+function aboutOf(file: File, name: string, about: LocalizedText): string {
   const modelsAbout = () => modelOf(file)?.facts.find((each) => each.name === name)?.about;
   return inLanguage((about === inEnglish(modelsAbout) && modelsAbout()) || about);
 }
@@ -239,7 +242,7 @@ function factsOf(file: File, model: Exercise | undefined): readonly Fact[] {
   const types = WRITABLE_RULES.get(file.rule);
   if (types === undefined) {
     const meant = oneOf(file.rule, [...WRITABLE_RULES.keys()]);
-    throw new Refused(
+    throw new ExerciseError(
       ['rule'],
       paragraph([t('`{rule}` is not a rule that can be written.', { rule: file.rule }), meant]),
     );
@@ -248,18 +251,18 @@ function factsOf(file: File, model: Exercise | undefined): readonly Fact[] {
   const given = Object.entries(file.facts ?? {});
   if (given.length === 0 && model !== undefined) return model.facts;
   if (given.length === 0)
-    throw new Refused(['facts'], t('describe some of: {names}.', { names: series(names) }));
+    throw new ExerciseError(['facts'], t('describe some of: {names}.', { names: series(names) }));
   return given.map(([name, fact]) => {
     const type = Object.hasOwn(types, name) ? types[name] : undefined;
     if (type === undefined)
-      throw new Refused(
+      throw new ExerciseError(
         ['facts', name],
         paragraph([t('this rule has no such fact.'), oneOf(name, names)]),
       );
     const usual = model?.facts.find((each) => each.name === name)?.values ?? USUAL_VALUES[type];
     const { about, values } = hasValues(fact) ? fact : { about: fact, values: usual };
     if (values.length === 0 || !values.every((each) => fits(type, each)))
-      throw new Refused(
+      throw new ExerciseError(
         ['facts', name],
         t('give it `about`, and `values` of the type {type}.', { type }),
       );
@@ -270,7 +273,7 @@ function factsOf(file: File, model: Exercise | undefined): readonly Fact[] {
 function exerciseOf(file: File): Exercise {
   const { name, title, intro, prompt, rule, answer = '', outcomes, hints } = file;
   if (findExercise(name) !== null)
-    throw new Refused(
+    throw new ExerciseError(
       ['name'],
       t('`{name}` is a built-in exercise. Choose another name.', { name }),
     );
@@ -278,12 +281,12 @@ function exerciseOf(file: File): Exercise {
   const facts = factsOf(file, model);
   const count = facts.reduce((product, { values }) => product * values.length, 1);
   if (count > CASES_MAX)
-    throw new Refused(
+    throw new ExerciseError(
       ['facts'],
       t('their values make more than {most} cases. List fewer.', { most: CASES_MAX }),
     );
   if (outcomes && (answer !== '' || Object.values(outcomes).some(({ length }) => length !== count)))
-    throw new Refused(['outcomes'], asSentence(notForTeachers()));
+    throw new ExerciseError(['outcomes'], asSentence(notForTeachers()));
   // The built-in exercise for the same rule supplies defaults, but only if the file uses all of its facts.
   const base = model?.facts.length === facts.length ? model : undefined;
   checkExpressions(file, facts);
@@ -306,16 +309,16 @@ function exerciseOf(file: File): Exercise {
     mistakes: file.mistakes?.map(mistakeOf) ?? base?.mistakes ?? [],
     scenes: file.scenes.map(({ title, stores, script, config }, i) => {
       const problem = clusterShapeProblem({ stores, clients: 3, settings: config });
-      if (problem !== null) throw new Refused(['scenes', i, 'config'], problem);
+      if (problem !== null) throw new ExerciseError(['scenes', i, 'config'], problem);
       return { title: inLanguage(title), stores, script: scriptOf(script), settings: config };
     }),
   };
   const cases = smallCases(draft);
   const right = rightAnswers(draft);
   const [example] = cases;
-  if (example === undefined) throw new Refused(['possible'], t('no case makes it true.'));
+  if (example === undefined) throw new ExerciseError(['possible'], t('no case makes it true.'));
   if (cases.every((each) => right(each) === right(example)))
-    throw new Refused(
+    throw new ExerciseError(
       ['answer'],
       t('it says the same to every case. Give the facts other values.'),
     );
@@ -326,7 +329,7 @@ const mistakeOf = ({
   cost,
   think,
   ...mistake
-}: NonNullable<File['mistakes']>[number]): Mistake => ({
+}: NonNullable<File['mistakes']>[number]): RuleMistakeAdvice => ({
   when: 'false',
   ...mistake,
   cost: inLanguage(cost),
@@ -345,7 +348,7 @@ const scriptOf = (lines: File['scenes'][number]['script']): string =>
     )
     .join('\n');
 
-const tableWith = (rows: Kind[], columns: Kind[]): Exercise['table'] => ({
+const tableWith = (rows: CaseKind[], columns: CaseKind[]): Exercise['table'] => ({
   caption: t('What your rule says to each kind of case.'),
   rows,
   columns,
@@ -354,7 +357,7 @@ const tableWith = (rows: Kind[], columns: Kind[]): Exercise['table'] => ({
 const plainTable = (): Exercise['table'] =>
   tableWith([{ label: t('cases'), when: 'true' }], [{ label: t('all'), when: 'true' }]);
 
-const kinds = (given: v.InferOutput<typeof labels>): Kind[] =>
+const kinds = (given: v.InferOutput<typeof labels>): CaseKind[] =>
   Array.isArray(given)
     ? given.map(({ label, when }) => ({ label: inLanguage(label), when }))
     : Object.entries(given).map(([label, when]) => ({ label, when }));
@@ -365,9 +368,9 @@ const tableOf = ({ table }: File): Exercise['table'] | undefined =>
 function checkExpressions(file: File, facts: readonly Fact[]): void {
   const check = (text: string | undefined, ...path: (string | number)[]): void => {
     if (text === undefined && file.outcomes !== undefined) return;
-    if (text === undefined) throw new Refused(path, t('is missing.'));
+    if (text === undefined) throw new ExerciseError(path, t('is missing.'));
     const checked = checkAnswer({ facts }, text);
-    if (!checked.ok) throw new Refused(path, mistakeWords(checked.problem.mistake));
+    if (!checked.ok) throw new ExerciseError(path, mistakeWords(checked.problem.mistake));
   };
   check(file.answer, 'answer');
   check(file.possible ?? 'true', 'possible');

@@ -2,7 +2,7 @@
 
 import { refuse } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
-import { LONGEST } from '../scenes/scene-text.ts';
+import { SCENE_LENGTH_MAX } from '../scenes/scene-yaml.ts';
 import { readYaml, type YamlRead } from '../scenes/yaml-text.ts';
 import { readExercise, type ExerciseFile } from './exercise-file.ts';
 
@@ -12,11 +12,11 @@ export const isExerciseText = (text: string): boolean =>
 
 /** Never throws on invalid text. */
 export function readExerciseText(text: string): YamlRead<ExerciseFile> {
-  if (text.length > LONGEST)
+  if (text.length > SCENE_LENGTH_MAX)
     return refuse(
       t('The exercise has {length} characters, and Loom reads at most {most}.', {
         length: text.length,
-        most: LONGEST,
+        most: SCENE_LENGTH_MAX,
       }),
     );
   return readYaml<ExerciseFile>(text, t('An exercise'), readExercise, 20);

@@ -3,7 +3,7 @@
 
 import {
   compileRule,
-  type Compiled,
+  type CompileResult,
   type Facts,
   type FactType,
   type FactValue,
@@ -20,7 +20,7 @@ export interface Fact {
 }
 
 /** The drawing that illustrates the facts. `facts` shows a simple control for each one. */
-export type Picture =
+export type ExercisePicture =
   | 'two-logs'
   | 'ballot'
   | 'terms'
@@ -34,13 +34,13 @@ export type Picture =
   | 'facts';
 
 /** A row or column of the table of cases. `when` is an expression over the facts. */
-export interface Kind {
+export interface CaseKind {
   readonly label: string;
   readonly when: string;
 }
 
 /** The feedback for a student whose rule gives the wrong answer to facts for which `when` is true. */
-export interface Mistake {
+export interface RuleMistakeAdvice {
   readonly when: string;
   /** Set if the wrong answer can violate safety. Other mistakes only slow the cluster down or stop it. */
   readonly unsafe?: true;
@@ -51,7 +51,7 @@ export interface Mistake {
 }
 
 /** Each text has one character for each combination of the facts' values, in the order of `everyCase`. */
-export interface Outcomes {
+export interface CaseOutcomes {
   /** `y` or `n`, and `-` for a case that cannot occur. */
   readonly answers: string;
   /** The index of the mistake that explains the case, or `-`. Missing if the mistakes have their conditions. */
@@ -77,18 +77,18 @@ export interface Exercise {
   readonly possible: string;
   /** The right answer. Empty in the students' copy of a teacher's exercise, which has `outcomes` instead. */
   readonly answer: string;
-  readonly outcomes?: Outcomes;
+  readonly outcomes?: CaseOutcomes;
   readonly hints: readonly string[];
-  readonly picture: Picture;
+  readonly picture: ExercisePicture;
   /** The facts that the picture shows first. */
   readonly example: Facts;
   readonly table: {
     readonly caption: string;
-    readonly rows: readonly Kind[];
-    readonly columns: readonly Kind[];
+    readonly rows: readonly CaseKind[];
+    readonly columns: readonly CaseKind[];
   };
   /** The first matching mistake is used. */
-  readonly mistakes: readonly Mistake[];
+  readonly mistakes: readonly RuleMistakeAdvice[];
   /** A teacher's custom scenarios, which `loom-rule/1` calls `scenes`. The referee also plays its built-in ones for `rule`. */
   readonly scenes?: readonly RuleScenario[];
 }
@@ -106,5 +106,5 @@ export interface RuleScenario {
 export const caption = (text: string): string => `# ${text}`;
 
 /** Compiles the student's text as a rule over the exercise's facts, or returns its first error with the position. */
-export const checkAnswer = (exercise: Pick<Exercise, 'facts'>, text: string): Compiled =>
+export const checkAnswer = (exercise: Pick<Exercise, 'facts'>, text: string): CompileResult =>
   compileRule(text, Object.fromEntries(exercise.facts.map(({ name, type }) => [name, type])));

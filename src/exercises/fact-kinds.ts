@@ -4,14 +4,14 @@ import type { Fact } from './exercise.ts';
 
 export const upTo = (last: number): number[] => Array.from({ length: last }, (_, i) => i + 1);
 
-export const count = (name: string, about: string, values: readonly number[]): Fact => ({
+export const countFact = (name: string, about: string, values: readonly number[]): Fact => ({
   name,
   about,
   values,
   type: 'number',
 });
 
-export const countOrNull = (name: string, about: string, values: readonly number[]): Fact => ({
+export const countOrNullFact = (name: string, about: string, values: readonly number[]): Fact => ({
   name,
   about,
   values: [null, ...values],
@@ -19,7 +19,7 @@ export const countOrNull = (name: string, about: string, values: readonly number
   type: 'number or null',
 });
 
-export const flag = (name: string, about: string): Fact => ({
+export const flagFact = (name: string, about: string): Fact => ({
   name,
   about,
   values: [false, true],

@@ -2,7 +2,7 @@
 // it. Students' links depend on the order of the cases, so it must never change.
 
 import type { Facts } from '../base/flat-rule.ts';
-import type { Fact, Outcomes } from './exercise.ts';
+import type { Fact, CaseOutcomes } from './exercise.ts';
 
 /** Every combination of the facts' values, possible or not. The last fact changes fastest. */
 export function everyCase(facts: readonly Fact[]): Facts[] {
@@ -13,7 +13,7 @@ export function everyCase(facts: readonly Fact[]): Facts[] {
 }
 
 /** The index of a case in `everyCase`, or null if one of its values is not listed. */
-export function placeOf(facts: readonly Fact[], given: Facts): number | null {
+export function caseIndexOf(facts: readonly Fact[], given: Facts): number | null {
   let place = 0;
   for (const { name, values } of facts) {
     const at = values.indexOf(given[name] ?? null);
@@ -31,13 +31,17 @@ function shapeOf(facts: readonly Fact[], given: Facts): string {
   return JSON.stringify(values.map((value) => (typeof value === 'number' ? rank(value) : value)));
 }
 
-const shapes = new WeakMap<Outcomes, Map<string, string>>();
+const shapes = new WeakMap<CaseOutcomes, Map<string, string>>();
 
 /**
  * A run has larger numbers than the small cases, so it gets the mistake of the small cases whose numbers are in the same
  * order, if they all agree.
  */
-export function mistakeIn(facts: readonly Fact[], outcomes: Outcomes, given: Facts): number | null {
+export function mistakeIn(
+  facts: readonly Fact[],
+  outcomes: CaseOutcomes,
+  given: Facts,
+): number | null {
   const { mistakes = '' } = outcomes;
   let byShape = shapes.get(outcomes);
   if (byShape === undefined) {
@@ -50,7 +54,7 @@ export function mistakeIn(facts: readonly Fact[], outcomes: Outcomes, given: Fac
       byShape.set(shape, (byShape.get(shape) ?? mark) === mark ? mark : '-');
     }
   }
-  const place = placeOf(facts, given);
+  const place = caseIndexOf(facts, given);
   const mark = place === null ? byShape.get(shapeOf(facts, given)) : mistakes[place];
   return mark === undefined || mark === '-' ? null : Number(mark);
 }

@@ -1,38 +1,38 @@
 // Plays one scenario on a learner's rule, and then checks that the cluster still makes progress.
 
 import { isTrue } from '../base/expression-interpreter.ts';
-import { startInMemory } from '../lab/in-memory.ts';
-import type { Lab } from '../lab/lab.ts';
+import { startInMemory } from '../lab/in-memory/in-memory.ts';
+import type { ClusterLab } from '../lab/lab.ts';
 import type { RefusalKind } from '../lab/verbs/refusals.ts';
 import { t } from '../language/translate.ts';
-import { leaderOf, replicasOf, storesOf } from '../projections/topics/cluster/questions.ts';
+import { leaderOf, replicasOf, storesOf } from '../projections/topics/cluster/selectors.ts';
 import type { Recording } from '../sim/recording.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { Exercise, RuleScenario } from './exercise.ts';
 import { isAboutTransactions } from './scenarios.ts';
 import type { RuleReproductionStep } from './verdict.ts';
-import { Witness, type RuleHarm } from './witness.ts';
+import { RuleWitness, type RuleHarm } from './witness.ts';
 
 /** The kind of progress that stopped. */
-export type Stall =
+export type RuleStall =
   | { readonly what: 'leader' | 'write' | 'read' | 'transaction' }
   | { readonly what: 'replica' | 'talk'; readonly store: string };
 
 /** A run up to a moment. */
-export interface Take {
+export interface RunSnapshot {
   readonly recording: Recording;
   readonly hash: string;
   readonly steps: readonly RuleReproductionStep[];
 }
 
-export interface Played extends Take {
+export interface ScenarioResult extends RunSnapshot {
   readonly title: string;
   /** True for a scenario, whose steps take time. A storm's steps are instants. */
   readonly isScenario: boolean;
-  readonly witness: Witness;
+  readonly witness: RuleWitness;
   /** The first safety violation, and the clients' wrong answers if there are any. */
   readonly harms: readonly RuleHarm[];
-  readonly stall: Stall | null;
+  readonly stall: RuleStall | null;
   /** The line at which the scenario could not continue, and why. With the right rule, a scenario's last wait may end that way. */
   readonly brokeOff: {
     readonly line: string;
@@ -42,8 +42,8 @@ export interface Played extends Take {
 }
 
 /** How long a healed cluster may take to serve a client. */
-export const PATIENCE: Micros = 30_000_000;
-const LOOK_EVERY: Micros = 100_000;
+export const PROGRESS_TIMEOUT: Micros = 30_000_000;
+const POLL_EVERY: Micros = 100_000;
 /** No scenario comes near this many records with the right rule. */
 const RECORDS_MAX = 150_000;
 /** Scenarios leave this client alone, so it can check for progress. */
@@ -57,8 +57,8 @@ export async function playScenario(
   exercise: Exercise,
   text: string,
   scenario: RuleScenario,
-): Promise<Played> {
-  const witness = new Witness(exercise);
+): Promise<ScenarioResult> {
+  const witness = new RuleWitness(exercise);
   const cluster = { stores: scenario.stores, clients: 3, settings: scenario.settings ?? {} };
   const lab = await startInMemory({
     cluster,
@@ -70,8 +70,8 @@ export async function playScenario(
     lab: { paced: true },
   });
   await lab.give({ type: 'write-rule', rule: exercise.rule, text });
-  const play = new Play(lab, witness);
-  let stall: Stall | null = null;
+  const play = new ScenarioRun(lab, witness);
+  let stall: RuleStall | null = null;
   try {
     await play.script(scenario.script);
     if (play.harmed === null) stall = await play.recover(isAboutTransactions(exercise.rule));
@@ -94,20 +94,20 @@ export async function playScenario(
   };
 }
 
-class Play {
+class ScenarioRun {
   /** The run up to its latest violation. */
-  harmed: (Take & { readonly harms: readonly RuleHarm[] }) | null = null;
-  brokeOff: Played['brokeOff'] = null;
-  readonly #lab: Lab;
-  readonly #witness: Witness;
+  harmed: (RunSnapshot & { readonly harms: readonly RuleHarm[] }) | null = null;
+  brokeOff: ScenarioResult['brokeOff'] = null;
+  readonly #lab: ClusterLab;
+  readonly #witness: RuleWitness;
   readonly #steps: RuleReproductionStep[] = [];
 
-  constructor(lab: Lab, witness: Witness) {
+  constructor(lab: ClusterLab, witness: RuleWitness) {
     this.#lab = lab;
     this.#witness = witness;
   }
 
-  take(): Take & { readonly harms?: readonly RuleHarm[] } {
+  take(): RunSnapshot & { readonly harms?: readonly RuleHarm[] } {
     const { conductor } = this.#lab;
     return { recording: conductor.recording(), hash: conductor.hash(), steps: [...this.#steps] };
   }
@@ -141,7 +141,7 @@ class Play {
   }
 
   /** Ends all faults, except that a minority of the stores stays down, and checks that the cluster still serves its clients. */
-  async recover(isTransactional: boolean): Promise<Stall | null> {
+  async recover(isTransactional: boolean): Promise<RuleStall | null> {
     const lab = this.#lab;
     const { world } = lab;
     const stores = storesOf(world);
@@ -173,19 +173,19 @@ class Play {
     return (await this.#within(isLevel)) ? null : { what: 'replica', store };
   }
 
-  #stall(stall: Stall): Stall {
+  #stall(stall: RuleStall): RuleStall {
     const { talker: store } = this.#witness;
     return store === null || stall.what === 'replica' ? stall : { what: 'talk', store };
   }
 
-  async #writeAndRead(): Promise<Stall | null> {
+  async #writeAndRead(): Promise<RuleStall | null> {
     // Untranslated: this is a console line.
     if (!(await this.#serves(['put zoe 9']))) return { what: 'write' };
     // Untranslated: this is a console line.
     return (await this.#serves(['get zoe'])) ? null : { what: 'read' };
   }
 
-  async #transact(): Promise<Stall | null> {
+  async #transact(): Promise<RuleStall | null> {
     // Untranslated: these are console lines.
     const lines = ['begin', 'get ann', 'put ann 9', 'commit'];
     return (await this.#serves(lines)) ? null : { what: 'transaction' };
@@ -194,7 +194,7 @@ class Play {
   /** Whether the client gets OK for all these lines in a row. After a failure it waits, and tries again. */
   async #serves(lines: readonly string[]): Promise<boolean> {
     const lab = this.#lab;
-    const deadline = lab.conductor.now + PATIENCE;
+    const deadline = lab.conductor.now + PROGRESS_TIMEOUT;
     const holds = (field: string): boolean => {
       const found = lab.evaluate(`client('${PROBER}').last.${field}`);
       return found.ok && isTrue(found.value);
@@ -209,12 +209,12 @@ class Play {
     return true;
   }
 
-  async #within(isSo: () => boolean, deadline = this.#lab.conductor.now + PATIENCE) {
+  async #within(isMet: () => boolean, deadline = this.#lab.conductor.now + PROGRESS_TIMEOUT) {
     const witness = this.#witness;
-    while (!isSo()) {
+    while (!isMet()) {
       const isOver = witness.harm !== null || witness.talker !== null;
       if (isOver || this.#lab.conductor.now >= deadline) return false;
-      await this.#lab.pass(LOOK_EVERY);
+      await this.#lab.pass(POLL_EVERY);
     }
     return true;
   }

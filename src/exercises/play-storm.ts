@@ -5,25 +5,28 @@ import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { Violation } from '../sim/judges/judge.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Recording } from '../sim/recording.ts';
-import { tryRecording, type Target } from '../storm/shrink/harm.ts';
+import { tryRecording, type HarmDetector } from '../storm/shrink/harm.ts';
 import { shrink } from '../storm/shrink/shrink.ts';
-import { kindOf } from '../storm/profiles/kinds.ts';
-import type { Profile } from '../storm/profiles/profiles.ts';
+import { stormKindOf } from '../storm/profiles/kinds.ts';
+import type { StormProfile } from '../storm/profiles/profiles.ts';
 import { profileFor } from '../storm/storm-rules.ts';
 import { Storm } from '../storm/run/storm-run.ts';
 import { reproductionSteps } from '../storm/shrink/reproduction-words.ts';
 import type { Exercise } from './exercise.ts';
-import type { Played } from './play-scenario.ts';
+import type { ScenarioResult } from './play-scenario.ts';
 import { isAboutTransactions } from './scenarios.ts';
-import { Witness, type RuleHarm } from './witness.ts';
+import { RuleWitness, type RuleHarm } from './witness.ts';
 import { asSentence } from '../projections/topics/wording/line.ts';
 
 const RECORDS_MAX = 30_000;
 /** The shrinker's budget in records, which takes a few seconds. */
-const WORK = 250_000;
+const SHRINK_RECORDS = 250_000;
 
 /** The ten built-in exercises keep their three or five voters. Other rules get the storm that is known to depend on them. */
-function planOf(rule: string, seed: number): { profile: Profile | 'readers'; seconds: number } {
+function planOf(
+  rule: string,
+  seed: number,
+): { profile: StormProfile | 'readers'; seconds: number } {
   if (rule.includes('/')) {
     const profile = profileFor(rule);
     return {
@@ -36,16 +39,20 @@ function planOf(rule: string, seed: number): { profile: Profile | 'readers'; sec
   return { profile: seed % 4 < 2 ? 'elections' : 'network', seconds: 8 };
 }
 
-export interface Stormed {
-  readonly witness: Witness;
+export interface RuleStormResult {
+  readonly witness: RuleWitness;
   /** Null if the storm did no harm. */
   readonly failed: { readonly recording: Recording; readonly harm: RuleHarm } | null;
 }
 
-export async function playStorm(exercise: Exercise, text: string, seed: number): Promise<Stormed> {
-  const witness = new Witness(exercise);
+export async function playStorm(
+  exercise: Exercise,
+  text: string,
+  seed: number,
+): Promise<RuleStormResult> {
+  const witness = new RuleWitness(exercise);
   const stores = seed % 2 === 1 ? 3 : 5;
-  const kind = kindOf({ seed, stores, clients: 3, ...planOf(exercise.rule, seed) });
+  const kind = stormKindOf({ seed, stores, clients: 3, ...planOf(exercise.rule, seed) });
   const violations: Violation[] = [];
   const storm = await Storm.start(seed, kind.cluster, (records) => {
     witness.take(records, violations.splice(0));
@@ -63,9 +70,9 @@ export async function playStorm(exercise: Exercise, text: string, seed: number):
 }
 
 const sameHarm =
-  (exercise: Exercise, name: string): Target =>
+  (exercise: Exercise, name: string): HarmDetector =>
   () => {
-    const witness = new Witness(exercise);
+    const witness = new RuleWitness(exercise);
     let hasAnswer = false;
     return {
       take(records) {
@@ -84,20 +91,20 @@ const sameHarm =
 export async function shrinkStorm(
   exercise: Exercise,
   title: string,
-  failed: NonNullable<Stormed['failed']>,
+  failed: NonNullable<RuleStormResult['failed']>,
   onRun: () => Promise<void>,
-): Promise<Played> {
+): Promise<ScenarioResult> {
   const target = sameHarm(exercise, failed.harm.name);
   const { reproduction } = await tryRecording(failed.recording, target);
   const shrunk =
     reproduction &&
-    (await shrink(reproduction, { target, limit: { records: WORK }, onProgress: onRun }));
+    (await shrink(reproduction, { target, limit: { records: SHRINK_RECORDS }, onProgress: onRun }));
   const { recording } = shrunk ?? failed;
-  const witness = new Witness(exercise);
+  const witness = new RuleWitness(exercise);
   const onRecords = (records: readonly JournalRecord[]) => witness.take(records);
   const hash = (await replay(recording, { hosts: memoryHosts(), onRecords })).hash();
-  const told = await reproductionSteps({ recording });
-  const steps = told
+  const narrated = await reproductionSteps({ recording });
+  const steps = narrated
     .filter(({ command }) => command !== 'write-rule')
     .map(({ at, records, words }) => ({
       at,

@@ -2,8 +2,8 @@
 // Untranslated file: the strings outside messages are expressions.
 
 import { t } from '../language/translate.ts';
-import type { Exercise, Fact, Kind } from './exercise.ts';
-import { count, countOrNull, flag, upTo } from './fact-kinds.ts';
+import type { Exercise, Fact, CaseKind } from './exercise.ts';
+import { countFact, countOrNullFact, flagFact, upTo } from './fact-kinds.ts';
 
 const INDEXES = [...upTo(7), 20];
 const TERMS = upTo(4);
@@ -20,10 +20,10 @@ const vote = (): Exercise => ({
   ),
   prompt: t('Vote for the candidate if'),
   facts: [
-    count('index', t('the candidate’s last index'), INDEXES),
-    count('term', t('the term of that entry'), TERMS),
-    count('myIndex', t('your last index'), INDEXES),
-    count('myTerm', t('the term of your last entry'), TERMS),
+    countFact('index', t('the candidate’s last index'), INDEXES),
+    countFact('term', t('the term of that entry'), TERMS),
+    countFact('myIndex', t('your last index'), INDEXES),
+    countFact('myTerm', t('the term of your last entry'), TERMS),
   ],
   possible: 'true',
   answer: 'term > myTerm || (term == myTerm && index >= myIndex)',
@@ -84,9 +84,9 @@ const voteAgain = (): Exercise => ({
   ),
   prompt: t('Give this candidate your vote if'),
   facts: [
-    count('candidate', t('the id of the replica that asks'), upTo(5)),
-    countOrNull('votedFor', t('who has your vote in this term, or null'), upTo(5)),
-    flag('longerLog', t('whether the candidate’s log is longer than yours')),
+    countFact('candidate', t('the id of the replica that asks'), upTo(5)),
+    countOrNullFact('votedFor', t('who has your vote in this term, or null'), upTo(5)),
+    flagFact('longerLog', t('whether the candidate’s log is longer than yours')),
   ],
   possible: 'true',
   answer: 'votedFor == null || votedFor == candidate',
@@ -143,8 +143,8 @@ const accept = (): Exercise => ({
   ),
   prompt: t('Accept the sender as your leader if'),
   facts: [
-    count('senderTerm', t('the term of the leader that sends the entries'), upTo(9)),
-    count('myTerm', t('the newest term that you knew before this message'), upTo(9)),
+    countFact('senderTerm', t('the term of the leader that sends the entries'), upTo(9)),
+    countFact('myTerm', t('the newest term that you knew before this message'), upTo(9)),
   ],
   possible: 'true',
   answer: 'senderTerm >= myTerm',
@@ -198,10 +198,10 @@ const fit = (): Exercise => ({
   ),
   prompt: t('Take the entries if'),
   facts: [
-    count('prevIndex', t('the index of the entry before the new ones'), upTo(7)),
-    count('prevTerm', t('the term of that entry in the leader’s log'), TERMS),
-    count('myLastIndex', t('your last index'), INDEXES),
-    countOrNull('myTermThere', t('the term of your entry at prevIndex, or null'), TERMS),
+    countFact('prevIndex', t('the index of the entry before the new ones'), upTo(7)),
+    countFact('prevTerm', t('the term of that entry in the leader’s log'), TERMS),
+    countFact('myLastIndex', t('your last index'), INDEXES),
+    countOrNullFact('myTermThere', t('the term of your entry at prevIndex, or null'), TERMS),
   ],
   possible: '(myTermThere == null) == (prevIndex > myLastIndex)',
   answer: 'prevIndex <= myLastIndex && prevTerm == myTermThere',
@@ -247,14 +247,14 @@ const fit = (): Exercise => ({
   ],
 });
 
-const shares = (name: string): Kind[] => [
+const shares = (name: string): CaseKind[] => [
   { label: t('minority'), when: `${name} * 2 < voters` },
   { label: t('half'), when: `${name} * 2 == voters` },
   { label: t('majority'), when: `${name} * 2 > voters && ${name} < voters` },
   { label: t('all'), when: `${name} == voters` },
 ];
 
-const voters = (): Fact => count('voters', t('the number of voters; 3 / 2 is 1.5'), upTo(7));
+const voters = (): Fact => countFact('voters', t('the number of voters; 3 / 2 is 1.5'), upTo(7));
 
 const commit = (): Exercise => ({
   name: 'commit',
@@ -268,10 +268,10 @@ const commit = (): Exercise => ({
   ),
   prompt: t('Commit the entry if'),
   facts: [
-    count('copies', t('how many voters have the entry on disk'), upTo(7)),
+    countFact('copies', t('how many voters have the entry on disk'), upTo(7)),
     voters(),
-    count('entryTerm', t('the term in which the entry was created'), TERMS),
-    count('myTerm', t('your term'), TERMS),
+    countFact('entryTerm', t('the term in which the entry was created'), TERMS),
+    countFact('myTerm', t('your term'), TERMS),
   ],
   possible: 'copies <= voters && entryTerm <= myTerm',
   answer: 'copies > voters / 2 && entryTerm == myTerm',
@@ -332,9 +332,9 @@ const truncate = (): Exercise => ({
   ),
   prompt: t('Delete the tail of your log if'),
   facts: [
-    flag('conflict', t('whether one of your entries differs from the one sent for its index')),
-    count('lastSent', t('the index of the last entry in the message'), INDEXES),
-    count('myLastIndex', t('your last index'), INDEXES),
+    flagFact('conflict', t('whether one of your entries differs from the one sent for its index')),
+    countFact('lastSent', t('the index of the last entry in the message'), INDEXES),
+    countFact('myLastIndex', t('your last index'), INDEXES),
   ],
   possible: 'true',
   answer: 'conflict',
@@ -394,10 +394,10 @@ const read = (): Exercise => ({
   ),
   prompt: t('Answer the read if'),
   facts: [
-    count('acks', t('how many voters confirmed you since the read, including you'), upTo(7)),
+    countFact('acks', t('how many voters confirmed you since the read, including you'), upTo(7)),
     voters(),
-    count('committedTerm', t('the term of the last entry that you know is committed'), TERMS),
-    count('myTerm', t('your term'), TERMS),
+    countFact('committedTerm', t('the term of the last entry that you know is committed'), TERMS),
+    countFact('myTerm', t('your term'), TERMS),
   ],
   possible: 'acks <= voters && committedTerm <= myTerm',
   answer: 'acks > voters / 2 && committedTerm == myTerm',

@@ -1,19 +1,26 @@
 // @ci
 import { describe, expect, test } from 'vitest';
 import { assert, must } from '../base/assert.ts';
-import { ruleSays } from '../base/flat-rule.ts';
+import { evaluateRule } from '../base/flat-rule.ts';
 import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
 import { replayProblem } from '../storm/run/replays.ts';
 import { RULE_ANSWERS } from '../testing/fixtures/rule-answers.ts';
 import { WRITABLE_RULES } from '../tikv/node/writable-rules.ts';
-import { canOccur, caseTable, compareOnCases, mistakeAt, ownRule, smallCases } from './cases.ts';
+import {
+  canOccur,
+  caseTable,
+  compareOnCases,
+  mistakeAt,
+  compileExerciseRule,
+  smallCases,
+} from './cases.ts';
 import { builtInExercises, findExercise } from './catalog.ts';
 import { readExerciseText } from './exercise-text.ts';
 import { checkAnswer } from './exercise.ts';
 import { playScenario } from './play-scenario.ts';
 import { judgeRule } from './referee.ts';
 import { scenariosOf } from './scenarios.ts';
-import { stuck } from './verdict-words.ts';
+import { stuckFinding } from './verdict-words.ts';
 import { tally } from './verdict.ts';
 
 const named = (name: string) => must(findExercise(name), name);
@@ -31,14 +38,17 @@ describe('the cases', () => {
           .slice(0, 200)
           .filter((each) => !mistakeAt(exercise, each)),
       ).toEqual([]);
-      const cells = caseTable(exercise, ownRule(exercise, exercise.answer)).flat();
+      const cells = caseTable(exercise, compileExerciseRule(exercise, exercise.answer)).flat();
       expect(cells.filter((cell) => cell?.says === 'depends')).toEqual([]);
     },
   );
 
   test('tell every wrong answer of the table from every right one', () => {
     const misjudged = RULE_ANSWERS.filter(({ exercise, text, kind }) => {
-      const { wrongCase } = compareOnCases(named(exercise), ownRule(named(exercise), text));
+      const { wrongCase } = compareOnCases(
+        named(exercise),
+        compileExerciseRule(named(exercise), text),
+      );
       return (wrongCase === null) !== (kind === 'right');
     });
     expect(misjudged).toEqual([]);
@@ -78,7 +88,7 @@ test.each([
   ['commit', 'copies >= (voters - voters % 2) / 2 + 1 && !(myTerm - entryTerm)'],
   ['commit-key', 'lockStart && lockStart == myStart'],
 ])('%s: %s agrees on every case', (name, text) => {
-  expect(compareOnCases(named(name), ownRule(named(name), text)).wrongCase).toBeNull();
+  expect(compareOnCases(named(name), compileExerciseRule(named(name), text)).wrongCase).toBeNull();
 });
 
 test.each([
@@ -88,12 +98,14 @@ test.each([
   ['commit', 'copies / voters > 0.55 && entryTerm == myTerm'],
   ['commit', '(2 * copies > voters || copies > 3) && entryTerm == myTerm'],
 ])('%s: %s differs, though it fits all small cases', (name, text) => {
-  expect(compareOnCases(named(name), ownRule(named(name), text)).wrongCase).not.toBeNull();
+  expect(
+    compareOnCases(named(name), compileExerciseRule(named(name), text)).wrongCase,
+  ).not.toBeNull();
 });
 
 test('the longest rule still answers', () => {
-  const rule = ownRule(vote, `${'1+'.repeat(245)}1 > index`);
-  expect(ruleSays(rule, vote.example)).toBe(true);
+  const rule = compileExerciseRule(vote, `${'1+'.repeat(245)}1 > index`);
+  expect(evaluateRule(rule, vote.example)).toBe(true);
 });
 
 describe('the referee', () => {
@@ -105,9 +117,9 @@ describe('the referee', () => {
     const { kind, headline, story: reproduction, progress } = judged.verdict;
     expect([kind, headline]).toEqual(['unsafe', 'Your rule lost a confirmed write.']);
     expect(progress.storms.every((each) => each === 'skipped')).toBe(true);
-    const { decision, recording, hash, steps: told } = must(reproduction, 'a reproduction');
+    const { decision, recording, hash, steps } = must(reproduction, 'a reproduction');
     expect(decision).toMatchObject({ node: 's3', from: 's1', said: true, filledIn: '10 >= 9' });
-    expect(told.map((step) => step.kind).join(' ')).toMatch(/^(step )+decision harm step harm$/);
+    expect(steps.map((step) => step.kind).join(' ')).toMatch(/^(step )+decision harm step harm$/);
     expect(await replayProblem(recording, hash)).toBeNull();
   });
 
@@ -133,13 +145,13 @@ describe('the referee', () => {
   });
 
   test('shows both refusals of a rule that elects nobody', async () => {
-    const rule = ownRule(vote, 'term >= myTerm && index >= myIndex');
+    const rule = compileExerciseRule(vote, 'term >= myTerm && index >= myIndex');
     const played = await playScenario(
       vote,
       rule.text,
       must(scenariosOf(vote)[2], 'the old leader'),
     );
-    const { headline, story: reproduction } = stuck(
+    const { headline, story: reproduction } = stuckFinding(
       vote,
       rule,
       played,
@@ -203,7 +215,8 @@ test('an exercise without a table counts its cases', () => {
     ].join('\n'),
   );
   if (!read.ok) throw new Error('It was refused.');
-  const compared = (text: string) => compareOnCases(read.exercise, ownRule(read.exercise, text));
+  const compared = (text: string) =>
+    compareOnCases(read.exercise, compileExerciseRule(read.exercise, text));
   expect(compared('committed >= matched')).toMatchObject({ differing: 20, total: 25 });
   expect(compared('matched >= committed')).toMatchObject({ differing: 0, total: 25 });
 });

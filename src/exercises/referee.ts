@@ -5,21 +5,27 @@
 import type { ExpressionProblem } from '../base/expression.ts';
 import { oneLine, type FlatRule } from '../base/flat-rule.ts';
 import { t } from '../language/translate.ts';
-import { compareOnCases, ownRule } from './cases.ts';
+import { compareOnCases, compileExerciseRule } from './cases.ts';
 import { checkAnswer, type Exercise } from './exercise.ts';
-import { playScenario, type Played } from './play-scenario.ts';
+import { playScenario, type ScenarioResult } from './play-scenario.ts';
 import { playStorm, shrinkStorm } from './play-storm.ts';
 import { scenariosOf, STORMS } from './scenarios.ts';
-import { differs, right, stuck, unsafe, type Finding } from './verdict-words.ts';
-import type { Outcome, RefereeProgress, RuleVerdict, WrongCase } from './verdict.ts';
+import {
+  differsFinding,
+  rightFinding,
+  stuckFinding,
+  unsafeFinding,
+  type VerdictFinding,
+} from './verdict-words.ts';
+import type { RuleTestOutcome, RefereeProgress, RuleVerdict, WrongCase } from './verdict.ts';
 
 /** Called after each scenario, storm and run of the shrinker. The referee waits for it, so it may yield the thread. */
-export type OnProgress = (progress: RefereeProgress) => void | Promise<void>;
+export type RefereeListener = (progress: RefereeProgress) => void | Promise<void>;
 
 /** Describes the referee's finding in the current language. `exercise` must be in that language too. */
-type Wording = (exercise: Exercise) => Finding;
+type Wording = (exercise: Exercise) => VerdictFinding;
 
-export type Judged =
+export type RefereeResult =
   | { readonly ok: true; readonly verdict: RuleVerdict; readonly wording: Wording }
   | { readonly ok: false; readonly problem: ExpressionProblem };
 
@@ -27,8 +33,8 @@ export type Judged =
 export async function judgeRule(
   exercise: Exercise,
   text: string,
-  onProgress: OnProgress = () => undefined,
-): Promise<Judged> {
+  onProgress: RefereeListener = () => undefined,
+): Promise<RefereeResult> {
   const checked = checkAnswer(exercise, text);
   if (!checked.ok) return checked;
   return { ok: true, ...(await new Trial(exercise, checked.rule, onProgress).judge()) };
@@ -37,13 +43,13 @@ export async function judgeRule(
 class Trial {
   readonly #exercise: Exercise;
   readonly #rule: FlatRule;
-  readonly #onProgress: OnProgress;
+  readonly #onProgress: RefereeListener;
   #progress: RefereeProgress;
   #wrongCase: WrongCase | null;
 
-  constructor(exercise: Exercise, rule: FlatRule, onProgress: OnProgress) {
+  constructor(exercise: Exercise, rule: FlatRule, onProgress: RefereeListener) {
     this.#exercise = exercise;
-    this.#rule = ownRule(exercise, oneLine(rule.text));
+    this.#rule = compileExerciseRule(exercise, oneLine(rule.text));
     this.#onProgress = onProgress;
     const { wrongCase, ...cases } = compareOnCases(exercise, this.#rule);
     this.#wrongCase = wrongCase;
@@ -68,14 +74,14 @@ class Trial {
     await this.#report({ stage: 'scenarios' });
     const scenarios = await this.#playScenarios();
     const harmed = scenarios.find(({ harms }) => harms.length > 0) ?? (await this.#playStorms());
-    if (harmed !== null) return (exercise) => unsafe(exercise, rule, harmed);
+    if (harmed !== null) return (exercise) => unsafeFinding(exercise, rule, harmed);
     for (const played of scenarios) {
       const { stall } = played;
-      if (stall !== null) return (exercise) => stuck(exercise, rule, played, stall);
+      if (stall !== null) return (exercise) => stuckFinding(exercise, rule, played, stall);
     }
     const wrongCase = this.#wrongCase;
-    if (wrongCase !== null) return (exercise) => differs(exercise, rule, wrongCase);
-    return () => right(this.#progress);
+    if (wrongCase !== null) return (exercise) => differsFinding(exercise, rule, wrongCase);
+    return () => rightFinding(this.#progress);
   }
 
   async #report(change: Partial<RefereeProgress>): Promise<void> {
@@ -83,13 +89,14 @@ class Trial {
     await this.#onProgress(this.#progress);
   }
 
-  async #playScenarios(): Promise<Played[]> {
-    const all: Played[] = [];
+  async #playScenarios(): Promise<ScenarioResult[]> {
+    const all: ScenarioResult[] = [];
     for (const [i, scenario] of scenariosOf(this.#exercise).entries()) {
       const played = await playScenario(this.#exercise, this.#rule.text, scenario);
       all.push(played);
       this.#wrongCase ??= played.witness.wrong[0] ?? null;
-      const outcome: Outcome = played.harms.length > 0 || played.stall ? 'failed' : 'passed';
+      const outcome: RuleTestOutcome =
+        played.harms.length > 0 || played.stall ? 'failed' : 'passed';
       await this.#report({
         scenes: this.#progress.scenes.with(i, { title: scenario.title, outcome }),
       });
@@ -98,7 +105,7 @@ class Trial {
   }
 
   /** Returns the first storm that causes a violation, shrunk. */
-  async #playStorms(): Promise<Played | null> {
+  async #playStorms(): Promise<ScenarioResult | null> {
     await this.#report({ stage: 'storms' });
     for (let i = 0; i < STORMS; i++) {
       const { witness, failed } = await playStorm(this.#exercise, this.#rule.text, i + 1);

@@ -7,22 +7,22 @@ import { t } from '../language/translate.ts';
 import { foldRecord } from '../projections/fold/fold.ts';
 import { keepWorld } from '../projections/state/copy-on-write.ts';
 import { nodeName } from '../projections/state/format.ts';
-import { placeOf } from '../projections/state/mvcc.ts';
+import { tsPosition } from '../projections/state/mvcc.ts';
 import { newWorld, type World } from '../projections/state/world.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import { replay } from '../sim/replay.ts';
 import type { Micros, RegionId } from '../tikv/ids.ts';
 import type { Exercise } from './exercise.ts';
 import { isAboutTransactions } from './scenarios.ts';
-import { keyRows, logRows, type Row } from './reproduction-rows.ts';
-import type { Decision, RuleReproduction, RuleReproductionStep } from './verdict.ts';
+import { keyRows, logRows, type ReproRow } from './reproduction-rows.ts';
+import type { WrongDecision, RuleReproduction, RuleReproductionStep } from './verdict.ts';
 
-type Refusal = Pick<Decision, 'node' | 'facts' | 'said'>;
+type Refusal = Pick<WrongDecision, 'node' | 'facts' | 'said'>;
 
 export interface StepPicture extends RuleReproductionStep {
-  readonly rows: readonly Row[];
+  readonly rows: readonly ReproRow[];
   /** Set for a step where the rule answered wrongly. Its timestamps are positions, as in the rows and on every other screen. */
-  readonly decision: Decision | null;
+  readonly decision: WrongDecision | null;
   /** If that answer refused a store, that store's own latest refusal. Two such answers block each other. */
   readonly refusal: Refusal | null;
   /** The index of the entry that the answer was about, where the facts give only its term. */
@@ -35,14 +35,18 @@ const SMALLEST_TIMESTAMP = 1_000_000;
 function withPositions({ transactions }: World, facts: Facts): Facts {
   const entries = Object.entries(facts).map(([name, value]) => {
     const isTimestamp = typeof value === 'number' && value >= SMALLEST_TIMESTAMP;
-    const place = isTimestamp ? placeOf(transactions, value) : null;
+    const place = isTimestamp ? tsPosition(transactions, value) : null;
     return [name, place === null ? value : Math.round(place * 100) / 100] as const;
   });
   return Object.fromEntries(entries);
 }
 
 /** Reads the world after the store's step, because the journal records the leader's new progress after the rule's answer. */
-function judgedEntry(world: World, region: RegionId, { node, facts }: Decision): number | null {
+function judgedEntry(
+  world: World,
+  region: RegionId,
+  { node, facts }: WrongDecision,
+): number | null {
   const leader = world.replicas[node]?.[region];
   if (leader === undefined || !('entryTerm' in facts && 'copies' in facts)) return null;
   const ends = [leader.persistedIndex, ...leader.progress.map(({ matched }) => matched)];
@@ -54,7 +58,11 @@ function judgedEntry(world: World, region: RegionId, { node, facts }: Decision):
 }
 
 /** The rule sees a vote as a replica's id, while the picture names stores. */
-function withVote(row: Row, world: World | undefined, decision: Decision | null | undefined): Row {
+function withVote(
+  row: ReproRow,
+  world: World | undefined,
+  decision: WrongDecision | null | undefined,
+): ReproRow {
   if (row.id !== decision?.node) return row;
   const voter = Object.values(world?.replicas[row.id] ?? {}).find(
     ({ vote }) => vote === decision.facts['votedFor'],
@@ -97,14 +105,15 @@ export async function reproductionPictures(
         if (event.type !== 'node/rule-asked') continue;
         const { node } = record.id;
         answers.set(node, { node, facts: event.facts, said: event.said });
-        const told = decisions.find(({ seq }) => seq === n);
-        if (told === undefined) continue;
+        const decision = decisions.find(({ seq }) => seq === n);
+        if (decision === undefined) continue;
         const facts = withPositions(world, event.facts);
         const text = world.written[exercise.rule] ?? '';
-        const theirs = told.from === node ? undefined : answers.get(told.from ?? '');
+        const theirs = decision.from === node ? undefined : answers.get(decision.from ?? '');
         asked.set(n + 1, {
-          decision: { ...told, facts, filledIn: filledIn(text, facts) },
-          refusal: exercise.rule === 'vote' && !told.said && theirs?.said === false ? theirs : null,
+          decision: { ...decision, facts, filledIn: filledIn(text, facts) },
+          refusal:
+            exercise.rule === 'vote' && !decision.said && theirs?.said === false ? theirs : null,
         });
       }
     },

@@ -3,8 +3,8 @@
 import { t } from '../language/translate.ts';
 import { entryLabel } from '../projections/pictures/cluster/entry-label.ts';
 import { STATE_LABELS } from '../projections/topics/pd/pd-group-words.ts';
-import { entryState, lastIndexOf } from '../projections/topics/raft/entry.ts';
-import { isAlive, isPaused, replicasOf } from '../projections/topics/cluster/questions.ts';
+import { entryState, lastIndexOf } from '../projections/topics/raft/entry-state.ts';
+import { isAlive, isPaused, replicasOf } from '../projections/topics/cluster/selectors.ts';
 import { canTalk } from '../projections/topics/cluster/reach.ts';
 import { hasEntry } from '../projections/topics/raft/writes.ts';
 import { capital, counted, listed, nodeName, shown } from '../projections/state/format.ts';
@@ -13,7 +13,7 @@ import {
   isVersion,
   valueOf,
   type KeyVersions,
-  type Transaction,
+  type TrackedTxn,
 } from '../projections/state/mvcc.ts';
 import type { LogEntry, Replica } from '../projections/state/raft.ts';
 import type { World } from '../projections/state/world.ts';
@@ -22,7 +22,7 @@ import type { NodeId, RegionId } from '../tikv/ids.ts';
 import { asSentence } from '../projections/topics/wording/line.ts';
 import { txnStateWords } from '../projections/topics/transactions/progress-words.ts';
 
-export interface Cell {
+export interface ReproCell {
   /** The cell's position in the row, from 0. */
   readonly column: number;
   /** The log entry's index, if the cell shows one. */
@@ -39,7 +39,7 @@ export interface Cell {
 
 type StoreState = 'leader' | 'follower' | 'candidate' | 'paused' | 'down';
 
-export interface Row {
+export interface ReproRow {
   readonly id: string;
   readonly name: string;
   /** Selects the CSS style of a store's row. */
@@ -50,7 +50,7 @@ export interface Row {
   readonly isCut: boolean;
   /** Set if the row shows what a client's transaction has done, rather than what is stored. */
   readonly isClient?: true;
-  readonly cells: readonly Cell[];
+  readonly cells: readonly ReproCell[];
   readonly head: string;
   readonly note: string;
 }
@@ -66,7 +66,7 @@ interface Confirmed {
 }
 
 /** Remembers which entries were ever committed or confirmed. A store that overwrites an entry does not make it uncommitted. */
-class Past {
+class EntryHistory {
   readonly committed = new Set<string>();
   readonly confirmed = new Map<string, Confirmed>();
 
@@ -94,8 +94,8 @@ function entryCell(
   world: World,
   replica: Replica,
   entry: LogEntry,
-  past: Past,
-): Omit<Cell, 'column'> {
+  past: EntryHistory,
+): Omit<ReproCell, 'column'> {
   const { index, term, content } = entry;
   const what = entryLabel(content);
   const isEmpty = content.type === 'empty';
@@ -122,15 +122,15 @@ function holds(world: World, replica: Replica, { index, term }: LogEntry): boole
 }
 
 /** Describes the confirmed writes that distinguish this log from the others. */
-function logWords(world: World, replica: Replica, cells: readonly Cell[], past: Past) {
+function logWords(world: World, replica: Replica, cells: readonly ReproCell[], past: EntryHistory) {
   const replicas = replicasOf(world, replica.region);
-  const telling = [...past.confirmed.values()]
+  const distinguishing = [...past.confirmed.values()]
     .filter(({ entry }) => replicas.some((each) => !holds(world, each, entry)))
     .slice(-2);
-  const lacked = telling.filter(({ entry }) => !holds(world, replica, entry));
+  const lacked = distinguishing.filter(({ entry }) => !holds(world, replica, entry));
   const keys = (writes: readonly Confirmed[]): string =>
     listed([...new Set(writes.map(({ key }) => key))]);
-  const newest = telling.at(-1);
+  const newest = distinguishing.at(-1);
   const open = cells.filter(({ look }) => look === 'open').length;
   const unsure =
     open === 0
@@ -148,7 +148,7 @@ function logWords(world: World, replica: Replica, cells: readonly Cell[], past: 
   if (lacked.length > 0) return { head: t('Without {keys}', { keys: keys(lacked) }), note: ends };
   if (newest === undefined) return { head: '', note: ends };
   return {
-    head: t('With {keys}', { keys: keys(telling) }),
+    head: t('With {keys}', { keys: keys(distinguishing) }),
     note: t('{client} heard that {key} is saved.', { client: newest.client, key: newest.key }),
   };
 }
@@ -158,8 +158,8 @@ export function logRows(
   worlds: readonly World[],
   region: RegionId,
   first: readonly NodeId[],
-): Row[][] {
-  const past = new Past();
+): ReproRow[][] {
+  const past = new EntryHistory();
   const rank = ({ store }: Replica): number =>
     first.includes(store) ? first.indexOf(store) : first.length;
   return worlds.map((world) => {
@@ -193,12 +193,12 @@ export function logRows(
   });
 }
 
-function keyRow(world: World, versions: KeyVersions): Row {
+function keyRow(world: World, versions: KeyVersions): ReproRow {
   const { key, lock, writes } = versions;
   const written = writes
     .toReversed()
     .filter((write) => isVersion(write) || write.writeType === 'Rollback')
-    .map((write): Loose => {
+    .map((write): UnplacedCell => {
       const name = txnName(world, write.startTs);
       if (!isVersion(write))
         return { what: name, when: t('rolled back'), short: t('undo'), look: 'first' };
@@ -225,14 +225,18 @@ function keyRow(world: World, versions: KeyVersions): Row {
   return { ...stored, cells: inColumns(written), head: '', note: '' };
 }
 
-type Loose = Omit<Cell, 'column' | 'index'>;
+type UnplacedCell = Omit<ReproCell, 'column' | 'index'>;
 
-const inColumns = (cells: readonly Loose[]): Cell[] =>
+const inColumns = (cells: readonly UnplacedCell[]): ReproCell[] =>
   cells.slice(-COLUMNS).map((cell, column) => ({ ...cell, column, index: null }));
 
-function transactionRow(world: World, txn: Transaction): Row {
+function transactionRow(world: World, txn: TrackedTxn): ReproRow {
   const { name, client, startTs, reads, buffer, commitTs, phase } = txn;
-  const did = (what: string, when: string, look: Cell['look'] = 'committed'): Loose => ({
+  const did = (
+    what: string,
+    when: string,
+    look: ReproCell['look'] = 'committed',
+  ): UnplacedCell => ({
     what,
     when,
     look,
@@ -269,7 +273,7 @@ const TRANSACTIONS_SHOWN = 3;
 const KEYS_SHOWN = 2;
 
 /** The newest transactions, and the keys that changed last, each from the store that has applied the most. */
-export function keyRows(world: World): Row[] {
+export function keyRows(world: World): ReproRow[] {
   const newest = new Map<string, { versions: KeyVersions; applied: number }>();
   for (const [store, all] of Object.entries(world.transactions.versions))
     for (const versions of all) {

@@ -3,7 +3,7 @@
 
 import { t } from '../language/translate.ts';
 import type { Exercise } from './exercise.ts';
-import { count, countOrNull, flag, upTo } from './fact-kinds.ts';
+import { countFact, countOrNullFact, flagFact, upTo } from './fact-kinds.ts';
 
 const TIMESTAMPS = [...upTo(9), 40];
 
@@ -19,9 +19,9 @@ const conflict = (): Exercise => ({
   ),
   prompt: t('Abort with a write conflict if'),
   facts: [
-    count('myStart', t('your start timestamp'), TIMESTAMPS),
-    count('theirStart', t('the other transaction’s start timestamp'), TIMESTAMPS),
-    count('theirCommit', t('its commit timestamp'), TIMESTAMPS),
+    countFact('myStart', t('your start timestamp'), TIMESTAMPS),
+    countFact('theirStart', t('the other transaction’s start timestamp'), TIMESTAMPS),
+    countFact('theirCommit', t('its commit timestamp'), TIMESTAMPS),
   ],
   possible: 'theirStart < theirCommit && myStart != theirStart && myStart != theirCommit',
   answer: 'theirCommit > myStart',
@@ -68,9 +68,9 @@ const lock = (): Exercise => ({
   ),
   prompt: t('Stop at the lock if'),
   facts: [
-    count('lockStart', t('the start timestamp of the lock’s transaction'), TIMESTAMPS),
-    count('readAt', t('the timestamp of your snapshot'), TIMESTAMPS),
-    flag('expired', t('whether the lock has outlived its time to live')),
+    countFact('lockStart', t('the start timestamp of the lock’s transaction'), TIMESTAMPS),
+    countFact('readAt', t('the timestamp of your snapshot'), TIMESTAMPS),
+    flagFact('expired', t('whether the lock has outlived its time to live')),
   ],
   possible: 'lockStart != readAt',
   answer: 'lockStart <= readAt',
@@ -131,8 +131,8 @@ const commitKey = (): Exercise => ({
   ),
   prompt: t('Commit the key if'),
   facts: [
-    countOrNull('lockStart', t('the start timestamp in the key’s lock, or null'), TIMESTAMPS),
-    count('myStart', t('your start timestamp'), TIMESTAMPS),
+    countOrNullFact('lockStart', t('the start timestamp in the key’s lock, or null'), TIMESTAMPS),
+    countFact('myStart', t('your start timestamp'), TIMESTAMPS),
   ],
   possible: 'true',
   answer: 'lockStart == myStart',

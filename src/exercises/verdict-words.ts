@@ -1,18 +1,18 @@
 // Turns the result of testing a student's rule into a verdict: its text, and a reproduction that marks the moment of the
 // wrong answer.
 
-import { filledIn, ruleSays, type FlatRule } from '../base/flat-rule.ts';
-import { paragraph, t, worded } from '../language/translate.ts';
+import { filledIn, evaluateRule, type FlatRule } from '../base/flat-rule.ts';
+import { paragraph, t, translatePhrase } from '../language/translate.ts';
 import { capital, nodeName, series } from '../projections/state/format.ts';
-import { brokenWords } from '../projections/topics/rules/broken-words.ts';
+import { violationHeading } from '../projections/topics/rules/violation-words.ts';
 import { yesOrNo } from '../projections/topics/rules/written-words.ts';
-import { endOf } from '../storm/shrink/edits.ts';
+import { recordingEnd } from '../storm/shrink/edits.ts';
 import { mistakeAt } from './cases.ts';
 import type { Exercise } from './exercise.ts';
-import { PATIENCE, type Played, type Stall } from './play-scenario.ts';
+import { PROGRESS_TIMEOUT, type ScenarioResult, type RuleStall } from './play-scenario.ts';
 import { isAboutTransactions } from './scenarios.ts';
 import type {
-  Decision,
+  WrongDecision,
   RefereeProgress,
   RuleReproduction,
   RuleReproductionStep,
@@ -21,7 +21,7 @@ import type {
 } from './verdict.ts';
 import type { RuleHarm } from './witness.ts';
 
-export type Finding = Omit<RuleVerdict, 'progress'>;
+export type VerdictFinding = Omit<RuleVerdict, 'progress'>;
 type Words = readonly [headline: string, label: string];
 
 const lostEntry = (): Words => [
@@ -66,7 +66,7 @@ function harmWords([first, answers]: readonly RuleHarm[]): Words {
   return (
     (LOG_HARMS[name] ?? OTHER_HARMS[name])?.() ?? [
       t('Your rule broke a promise.'),
-      brokenWords(name),
+      violationHeading(name),
     ]
   );
 }
@@ -74,15 +74,15 @@ function harmWords([first, answers]: readonly RuleHarm[]): Words {
 /** The message of a node that stopped is always English. A client's name stays in lowercase. */
 function harmText({ name, node, text, says }: RuleHarm): string {
   const stopped = text.endsWith('.') ? text : `${text}.`;
-  const finding = says === undefined ? stopped : worded(says);
+  const finding = says === undefined ? stopped : translatePhrase(says);
   if (name === 'stopped')
     return t('{store} could not go on: {finding}', { store: nodeName(node), finding });
   return /^c\d/.test(finding) ? finding : capital(finding);
 }
 
 /** A stall does not show that a rule is safe, because it may have kept the run from reaching a violation. */
-function stallWords(stall: Stall): readonly [...Words, text: string] {
-  const seconds = PATIENCE / 1e6;
+function stallWords(stall: RuleStall): readonly [...Words, text: string] {
+  const seconds = PROGRESS_TIMEOUT / 1e6;
   switch (stall.what) {
     case 'leader':
       return [
@@ -136,22 +136,26 @@ function readable<Case extends WrongCase>(exercise: Exercise, rule: FlatRule, wr
   const facts = Object.fromEntries(
     Object.entries(wrong.facts).map(([name, is]) => [name, typeof is === 'number' ? rank(is) : is]),
   );
-  const isAlike = ruleSays(rule, facts) === wrong.said;
+  const isAlike = evaluateRule(rule, facts) === wrong.said;
   return isAlike ? { ...wrong, facts, filledIn: filledIn(rule.text, facts) } : wrong;
 }
 
 /** The wrong answers that can explain a violation, or those that can explain a stall. */
-function suspects(exercise: Exercise, wrong: readonly Decision[], unsafe: boolean): Decision[] {
+function suspects(
+  exercise: Exercise,
+  wrong: readonly WrongDecision[],
+  unsafeFinding: boolean,
+): WrongDecision[] {
   const recent = wrong.slice(-2000);
   const fitting = recent.filter(
-    ({ facts }) => (mistakeAt(exercise, facts)?.unsafe === true) === unsafe,
+    ({ facts }) => (mistakeAt(exercise, facts)?.unsafe === true) === unsafeFinding,
   );
   return fitting.length > 0 ? fitting : recent;
 }
 
 function reproductionOf(
-  played: Played,
-  decisions: Decision[],
+  played: ScenarioResult,
+  decisions: WrongDecision[],
   ends: RuleReproductionStep[],
 ): RuleReproduction {
   const said = decisions.map(({ at, seq, node, said, filledIn }): RuleReproductionStep => {
@@ -203,7 +207,11 @@ function withEvidence(
   };
 }
 
-export function unsafe(exercise: Exercise, rule: FlatRule, played: Played): Finding {
+export function unsafeFinding(
+  exercise: Exercise,
+  rule: FlatRule,
+  played: ScenarioResult,
+): VerdictFinding {
   const { harms, witness } = played;
   const before = witness.wrong.filter(({ seq }) => seq <= (harms[0]?.seq ?? Infinity));
   const decisions = suspects(exercise, before, true).slice(-1);
@@ -224,19 +232,28 @@ export function unsafe(exercise: Exercise, rule: FlatRule, played: Played): Find
   };
 }
 
-export function stuck(exercise: Exercise, rule: FlatRule, played: Played, stall: Stall): Finding {
+export function stuckFinding(
+  exercise: Exercise,
+  rule: FlatRule,
+  played: ScenarioResult,
+  stall: RuleStall,
+): VerdictFinding {
   const wrong = suspects(exercise, played.witness.wrong, false);
   const lastOfEach = new Map(wrong.map((decision) => [decision.node, decision]));
   const decisions = [...lastOfEach.values()]
     .toSorted((a, b) => a.seq - b.seq)
     .map((decision) => readable(exercise, rule, decision));
   const [headline, label, text] = stallWords(stall);
-  const end = { at: endOf(played.recording), records: played.witness.records, text };
+  const end = { at: recordingEnd(played.recording), records: played.witness.records, text };
   const reproduction = reproductionOf(played, decisions, [{ ...end, kind: 'harm' }]);
   return { kind: 'stuck', headline, label, ...withEvidence(exercise, reproduction, text, text) };
 }
 
-export function differs(exercise: Exercise, rule: FlatRule, wrong: WrongCase): Finding {
+export function differsFinding(
+  exercise: Exercise,
+  rule: FlatRule,
+  wrong: WrongCase,
+): VerdictFinding {
   const { facts, said, filledIn } = readable(exercise, rule, wrong);
   const mistake = mistakeAt(exercise, facts);
   const where = series(exercise.facts.map(({ name }) => `${name} = ${facts[name]}`));
@@ -258,7 +275,7 @@ export function differs(exercise: Exercise, rule: FlatRule, wrong: WrongCase): F
   };
 }
 
-export const right = ({ scenes: scenarios, storms }: RefereeProgress): Finding => ({
+export const rightFinding = ({ scenes: scenarios, storms }: RefereeProgress): VerdictFinding => ({
   kind: 'right',
   headline: t('Your rule holds.'),
   label: t('Solved'),

@@ -9,11 +9,12 @@ import type { Micros } from '../tikv/ids.ts';
 /** The first that applies is the verdict. Only `right` solves the exercise. */
 export type VerdictKind = 'unsafe' | 'stuck' | 'differs' | 'right';
 
-export type Outcome = 'waiting' | 'passed' | 'failed' | 'skipped';
+export type RuleTestOutcome = 'waiting' | 'passed' | 'failed' | 'skipped';
 
 /** Summarizes the outcomes of the scenarios or the storms. The storms stop at the first failure. */
-export function tally(outcomes: readonly Outcome[]): string {
-  const count = (wanted: Outcome): number => outcomes.filter((each) => each === wanted).length;
+export function tally(outcomes: readonly RuleTestOutcome[]): string {
+  const count = (wanted: RuleTestOutcome): number =>
+    outcomes.filter((each) => each === wanted).length;
   const passed = count('passed');
   const failed = count('failed');
   const all = outcomes.length;
@@ -31,8 +32,8 @@ export interface RefereeProgress {
   /** The number of cells in the exercise's table (or cases, if it has none), and in how many of them the rule is wrong. */
   readonly cases: { readonly total: number; readonly differing: number };
   /** The scenarios. `loom rule --json` prints this field, so it keeps its released name. */
-  readonly scenes: readonly { readonly title: string; readonly outcome: Outcome }[];
-  readonly storms: readonly Outcome[];
+  readonly scenes: readonly { readonly title: string; readonly outcome: RuleTestOutcome }[];
+  readonly storms: readonly RuleTestOutcome[];
 }
 
 /** Facts to which the learner's rule gives the wrong answer. */
@@ -45,7 +46,7 @@ export interface WrongCase {
 }
 
 /** A moment of a reproduction at which the learner's rule gave the wrong answer. */
-export interface Decision extends WrongCase {
+export interface WrongDecision extends WrongCase {
   readonly at: Micros;
   /** The number of its record in the reproduction's journal. */
   readonly seq: number;
@@ -72,9 +73,9 @@ export interface RuleReproduction {
   readonly hash: string;
   readonly steps: readonly RuleReproductionStep[];
   /** The wrong answer that led to the harm. */
-  readonly decision: Decision | null;
+  readonly decision: WrongDecision | null;
   /** For `stuck`, the last wrong answer of each store. Otherwise just `decision`. */
-  readonly decisions: readonly Decision[];
+  readonly decisions: readonly WrongDecision[];
 }
 
 export interface RuleVerdict {

@@ -1,7 +1,7 @@
 // Watches a run that uses a student's rule, and records the rule's wrong answers and the harm that followed.
 
 import { type Phrase } from '../base/phrase.ts';
-import { filledIn, ruleSays, type FlatRule } from '../base/flat-rule.ts';
+import { filledIn, evaluateRule, type FlatRule } from '../base/flat-rule.ts';
 import { OperationHistory } from '../sim/judges/operation-history.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import type { Violation } from '../sim/judges/judge.ts';
@@ -12,9 +12,9 @@ import type { Micros } from '../tikv/ids.ts';
 import { ENDLESS_TALK } from '../tikv/node/written-step.ts';
 import { EXERCISE_RULES } from '../tikv/node/writable-rules.ts';
 import type { RuleAnswer } from '../tikv/rules/written-rules.ts';
-import { ownRule, rightAnswers } from './cases.ts';
+import { compileExerciseRule, rightAnswers } from './cases.ts';
 import type { Exercise } from './exercise.ts';
-import type { Decision } from './verdict.ts';
+import type { WrongDecision } from './verdict.ts';
 
 export interface RuleHarm {
   /** The violated invariant's name, `stopped` if a node panicked, or `history` if the results are not linearizable. */
@@ -43,8 +43,8 @@ const ONLY_PROCEDURE: ReadonlySet<string> = new Set([
   'lease-exclusivity',
 ]);
 
-export class Witness {
-  readonly wrong: Decision[] = [];
+export class RuleWitness {
+  readonly wrong: WrongDecision[] = [];
   /** The first invariant violation or panic after the student's rule answered wrongly, or differently from TiKV. */
   harm: RuleHarm | null = null;
   /** The first store that was stopped for endlessly sending messages without making progress. */
@@ -66,7 +66,7 @@ export class Witness {
   constructor(exercise: Exercise) {
     this.#exercise = exercise;
     this.#right = rightAnswers(exercise);
-    this.#possible = ownRule(exercise, exercise.possible);
+    this.#possible = compileExerciseRule(exercise, exercise.possible);
   }
 
   get hasStrayed(): boolean {
@@ -107,7 +107,7 @@ export class Witness {
     // The students' copy of an exercise has no solution, only a table of right answers for a small set of inputs. For
     // any other input, TiKV's answer counts as right, because the teacher's solution was checked against TiKV.
     if (rule !== this.#exercise.rule || said === (this.#right(facts) ?? answer.tikvSays)) return;
-    if (!ruleSays(this.#possible, facts)) return;
+    if (!evaluateRule(this.#possible, facts)) return;
     const from = cause === null || cause.node === id.node ? null : cause.node;
     this.wrong.push({ facts, said, filledIn: filledIn(text, facts), at, seq, node: id.node, from });
   }

@@ -2,9 +2,9 @@
 
 import { languagesOf } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
-import type { Finding } from '../scenes/scene-warnings.ts';
-import type { Experiment, Remark, Run } from './experiment.ts';
-import { resultVocabulary, sayRemark } from './remarks.ts';
+import type { SceneFinding } from '../scenes/scene-warnings.ts';
+import type { Experiment, ExperimentRemark, ExperimentRun } from './experiment.ts';
+import { resultVocabulary, renderRemark } from './remarks.ts';
 import { summarize } from './results.ts';
 import { failureWords } from './value-words.ts';
 import { experimentIn, textsOfExperiment } from './experiment-file.ts';
@@ -12,7 +12,7 @@ import { experimentIn, textsOfExperiment } from './experiment-file.ts';
 const FAILURES_NAMED = 5;
 
 /** A mistake in the script usually fails every run, so only the first failures are named. */
-export function failureLines(experiment: Experiment, runs: readonly Run[]): string[] {
+export function failureLines(experiment: Experiment, runs: readonly ExperimentRun[]): string[] {
   const failed = runs.filter((run) => !run.ok);
   if (failed.length === 0) return [];
   return [
@@ -37,7 +37,10 @@ export function unusedValueLines({ points, cluster, script, measures }: Experime
     );
 }
 
-export function checkExperiment(experiment: Experiment, runs: readonly Run[]): Finding[] {
+export function checkExperiment(
+  experiment: Experiment,
+  runs: readonly ExperimentRun[],
+): SceneFinding[] {
   const failures = failureLines(experiment, runs);
   if (failures.length > 0) return failures.map((says) => ({ ok: false, says }));
   const { measures, conclusions, notes, ask } = experiment;
@@ -65,8 +68,8 @@ export function checkExperiment(experiment: Experiment, runs: readonly Run[]): F
 }
 
 /** A translation has its own placeholders. A problem that occurs in every language is reported only once, above. */
-function checkLanguages(experiment: Experiment, runs: readonly Run[]): Finding[] {
-  const checksOf = (worded: Experiment): Finding[] =>
+function checkLanguages(experiment: Experiment, runs: readonly ExperimentRun[]): SceneFinding[] {
+  const checksOf = (worded: Experiment): SceneFinding[] =>
     [...worded.conclusions, ...worded.notes].map((remark) => checkRemark(worded, runs, remark));
   return languagesOf(textsOfExperiment(experiment)).flatMap((language) => {
     const shown = checksOf(experiment);
@@ -79,12 +82,16 @@ function checkLanguages(experiment: Experiment, runs: readonly Run[]): Finding[]
   });
 }
 
-function checkRemark(experiment: Experiment, runs: readonly Run[], remark: Remark): Finding {
+function checkRemark(
+  experiment: Experiment,
+  runs: readonly ExperimentRun[],
+  remark: ExperimentRemark,
+): SceneFinding {
   const shown = experiment.series?.apart === true ? [...experiment.series.values.keys()] : [0];
   const { title } = remark;
   let reason = '';
   for (const series of shown) {
-    const said = sayRemark(experiment, remark, resultVocabulary(experiment, runs, series));
+    const said = renderRemark(experiment, remark, resultVocabulary(experiment, runs, series));
     if (said.ok) return { ok: true, says: t('The runs bear out “{title}”', { title: said.title }) };
     reason = said.reason;
   }

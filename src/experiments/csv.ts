@@ -6,7 +6,7 @@ import {
   variedIn,
   type Experiment,
   type MeasuredRun,
-  type Run,
+  type ExperimentRun,
   type VariedValue,
 } from './experiment.ts';
 import { inRowOrder } from './results.ts';
@@ -14,7 +14,7 @@ import { inRowOrder } from './results.ts';
 export const variedColumns = (experiment: Experiment): string[] =>
   variedIn(experiment).map(({ name }) => name.slice(1));
 
-export const columnsOf = (experiment: Experiment): string[] => [
+export const csvColumnsOf = (experiment: Experiment): string[] => [
   ...variedColumns(experiment),
   'seed',
   ...experiment.measures.map(({ name }) => name),
@@ -29,9 +29,9 @@ export const cellsOf = (
   ...values,
 ];
 
-export function experimentCsv(experiment: Experiment, runs: readonly Run[]): string {
+export function experimentCsv(experiment: Experiment, runs: readonly ExperimentRun[]): string {
   const rows = inRowOrder(runs)
     .filter((run) => run.ok)
     .map((run) => cellsOf(experiment, run));
-  return [columnsOf(experiment), ...rows].map((row) => `${csvRow(row)}\n`).join('');
+  return [csvColumnsOf(experiment), ...rows].map((row) => `${csvRow(row)}\n`).join('');
 }

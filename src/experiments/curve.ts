@@ -65,7 +65,7 @@ export function shapeOf({ x }: Experiment, curve: readonly CurvePoint[]): CurveS
   return { kind: kind(), lowest, highest };
 }
 
-export interface Miss {
+export interface CurveDeviation {
   readonly at: CurvePoint;
   readonly expected: number;
 }
@@ -75,14 +75,14 @@ export function farthestMiss(
   { scale }: Measure,
   curve: readonly CurvePoint[],
   expectedAt: (at: CurvePoint) => number | null | undefined,
-): Miss | null {
+): CurveDeviation | null {
   const misses = curve.flatMap((at) => {
     const expected = expectedAt(at) ?? null;
     return expected === null ? [] : [{ at, expected }];
   });
   const byRatio =
     scale === 'log' && misses.every(({ at, expected }) => at.value > 0 && expected > 0);
-  const distance = ({ at, expected }: Miss): number =>
+  const distance = ({ at, expected }: CurveDeviation): number =>
     byRatio ? Math.max(at.value / expected, expected / at.value) : Math.abs(at.value - expected);
   return misses.toSorted((a, b) => distance(b) - distance(a))[0] ?? null;
 }

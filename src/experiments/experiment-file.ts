@@ -5,19 +5,19 @@ import { must } from '../base/assert.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { fieldOf, problemWords, type FieldPath } from '../lab/syntax/field-path.ts';
 import { misspelled, readShape } from '../lab/syntax/schema-problem.ts';
-import { inLanguage, mainText, ownedText, type Text } from '../language/authored.ts';
+import { inLanguage, mainText, ownedText, type LocalizedText } from '../language/authored.ts';
 import { perLanguage, t } from '../language/translate.ts';
 import { capital } from '../projections/state/format.ts';
-import { checkMeaning, isCondition } from './experiment-meaning.ts';
+import { validateExperiment, isCondition } from './validate-experiment.ts';
 import { FILE_SCHEMA, type FileFields } from './experiment-schema.ts';
 import {
   EXPERIMENT_FORMAT,
   type ClusterTemplate,
   type Experiment,
   type Measure,
-  type Point,
-  type Remark,
-  type Varied,
+  type SweepPoint,
+  type ExperimentRemark,
+  type VariedParam,
 } from './experiment.ts';
 import { FieldError, refuseField } from './field-error.ts';
 import { MEASURES_MAX, SERIES_MAX } from './limits.ts';
@@ -34,7 +34,7 @@ export type ExperimentRead = Read<{ readonly experiment: Experiment }> & {
 export function readExperiment(data: unknown): ExperimentRead {
   try {
     const file = data as Experiment['file'];
-    checkMeaning(experimentOf(file, mainText));
+    validateExperiment(experimentOf(file, mainText));
     return { ok: true, experiment: reworded({ file }) };
   } catch (error) {
     if (!(error instanceof FieldError)) throw error;
@@ -50,7 +50,7 @@ const wordings = perLanguage(() => new WeakMap<object, Experiment>());
 
 /** Returns the experiment in the current language, which may differ from the one in which it was read. */
 export function reworded({ file }: Pick<Experiment, 'file'>): Experiment {
-  const say: Say = (text) => ownedText('experiment', String(file['id']), text);
+  const say: Localize = (text) => ownedText('experiment', String(file['id']), text);
   const experiment = wordings().get(file) ?? experimentOf(file, say);
   wordings().set(file, experiment);
   return experiment;
@@ -60,8 +60,8 @@ export const experimentIn = ({ file }: Experiment, language: string): Experiment
   experimentOf(file, (text) => inLanguage(text, language));
 
 /** Collects every user-facing text, as its author wrote it. */
-export function textsOfExperiment({ file }: Pick<Experiment, 'file'>): Text[] {
-  const texts: Text[] = [];
+export function textsOfExperiment({ file }: Pick<Experiment, 'file'>): LocalizedText[] {
+  const texts: LocalizedText[] = [];
   experimentOf(file, (text) => {
     texts.push(text);
     return mainText(text);
@@ -70,7 +70,7 @@ export function textsOfExperiment({ file }: Pick<Experiment, 'file'>): Text[] {
 }
 
 /** Returns the fields in their long forms, with all translations. */
-export function fieldsOf(data: unknown): FileFields {
+export function experimentFieldsOf(data: unknown): FileFields {
   const format = fieldOf(data, 'format');
   if (format !== EXPERIMENT_FORMAT) {
     const typo = misspelled(data, ['format'], Object.keys(FILE_SCHEMA.entries));
@@ -95,13 +95,14 @@ const formatProblem = (format: unknown): string =>
       });
 
 /** Picks one language's version of a text. */
-type Say = (text: Text) => string;
+type Localize = (text: LocalizedText) => string;
 
 /** Values in `ms` are converted from and to seconds, so that unit is never translated. */
-const unitWords = (unit: Text, say: Say): string => (unit === 'ms' ? unit : say(unit));
+const unitWords = (unit: LocalizedText, say: Localize): string =>
+  unit === 'ms' ? unit : say(unit);
 
-function experimentOf(file: Experiment['file'], say: Say): Experiment {
-  const fields = fieldsOf(file);
+function experimentOf(file: Experiment['file'], say: Localize): Experiment {
+  const fields = experimentFieldsOf(file);
   const { id, about, same, cluster, seeds, script, ask } = fields;
   const heading = {
     title: say(fields.title),
@@ -111,7 +112,7 @@ function experimentOf(file: Experiment['file'], say: Say): Experiment {
   };
   const { x, series } = axesOf(fields, say);
   const points = pointsOf(x, series);
-  const remarkOf = (remark: FileFields['note'][number]): Remark => ({
+  const remarkOf = (remark: FileFields['note'][number]): ExperimentRemark => ({
     when: remark.when,
     title: say(remark.title),
     say: remark.say.map(say),
@@ -144,7 +145,7 @@ function experimentOf(file: Experiment['file'], say: Say): Experiment {
   };
 }
 
-function axesOf({ vary }: FileFields, say: Say): Pick<Experiment, 'x' | 'series'> {
+function axesOf({ vary }: FileFields, say: Localize): Pick<Experiment, 'x' | 'series'> {
   const [x, series = null, third] = Object.entries(vary).map(([name, fields]) =>
     variedOf(name, fields, say),
   );
@@ -163,7 +164,7 @@ function axesOf({ vary }: FileFields, say: Say): Pick<Experiment, 'x' | 'series'
   return { x, series };
 }
 
-function variedOf(name: string, fields: FileFields['vary'][string], say: Say): Varied {
+function variedOf(name: string, fields: FileFields['vary'][string], say: Localize): VariedParam {
   const { values, names, scale, label = capital(name.slice(1)), unit = '' } = fields;
   const path = ['vary', name];
   const twice = values.map(String).find((value, i, all) => all.indexOf(value) < i);
@@ -187,14 +188,14 @@ function variedOf(name: string, fields: FileFields['vary'][string], say: Say): V
 const logProblem = (): string =>
   t('A logarithmic axis needs numbers above 0. Change them, or remove `scale`.');
 
-function pointsOf(x: Varied, second: Varied | null): Point[] {
+function pointsOf(x: VariedParam, second: VariedParam | null): SweepPoint[] {
   const others = second?.values.map((value) => ({ [second.name]: value })) ?? [{}];
   return x.values.flatMap((value, column) =>
     others.map((other, series) => ({ column, series, values: { [x.name]: value, ...other } })),
   );
 }
 
-function measuresOf(fields: FileFields, say: Say): Experiment['measures'] {
+function measuresOf(fields: FileFields, say: Localize): Experiment['measures'] {
   const names = Object.keys(fields.measure);
   if (names.length === 0 || names.length > MEASURES_MAX)
     refuseField(['measure'], t('must have 1 to {most} measures.', { most: MEASURES_MAX }));
@@ -202,7 +203,7 @@ function measuresOf(fields: FileFields, say: Say): Experiment['measures'] {
   return [must(first, 'a measure'), ...others];
 }
 
-function measureOf(name: string, file: FileFields, say: Say): Measure {
+function measureOf(name: string, file: FileFields, say: Localize): Measure {
   const fields = must(file.measure[name], 'the fields of a measure');
   const { value, range, scale, label = capital(name), unit = '' } = fields;
   const path = ['measure', name];

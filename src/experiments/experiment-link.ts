@@ -5,7 +5,7 @@
 import { readBody, writeBody } from '../lab/recording/link-body.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
-import { MADE_MAX } from '../scenes/scene-link.ts';
+import { SCENE_LINK_LENGTH_MAX } from '../scenes/scene-link.ts';
 import { readExperiment, type ExperimentRead } from './experiment-file.ts';
 import type { Experiment } from './experiment.ts';
 
@@ -17,11 +17,11 @@ export const experimentFragment = ({ file }: Experiment): string =>
 
 export function writeExperimentLink(experiment: Experiment): Read<{ readonly fragment: string }> {
   const fragment = experimentFragment(experiment);
-  if (fragment.length <= MADE_MAX) return { ok: true, fragment };
+  if (fragment.length <= SCENE_LINK_LENGTH_MAX) return { ok: true, fragment };
   return refuse(
     t(
       'This link would have {length} characters, and many programs cut off links longer than {most}. Share the experiment as a file.',
-      { length: fragment.length, most: MADE_MAX },
+      { length: fragment.length, most: SCENE_LINK_LENGTH_MAX },
     ),
   );
 }

@@ -1,7 +1,7 @@
 // The schema of a `loom-experiment/1` file, with its short forms and defaults. (experiments.md#the-file)
 
 import * as v from 'valibot';
-import { whole } from '../lab/commands/atoms.ts';
+import { integer } from '../lab/commands/atoms.ts';
 import { t } from '../language/translate.ts';
 import {
   ACTING_FIELDS,
@@ -19,14 +19,14 @@ import { COLUMNS_MAX, RUNS_MAX } from './limits.ts';
 import { isRecord } from '../base/plain.ts';
 
 /** Rewrites a short form as the long one before the schema sees it. */
-const after = <Schema extends v.GenericSchema>(
+const preprocessed = <Schema extends v.GenericSchema>(
   rewrite: (given: unknown) => unknown,
   schema: Schema,
 ) => v.pipe(v.unknown(), v.transform(rewrite), schema);
 
 /** A single item is short for a list of one. */
 const listOf = <Item extends v.GenericSchema>(item: Item, most: number) =>
-  after(
+  preprocessed(
     (given) => (Array.isArray(given) ? given : [given]),
     v.pipe(
       v.array(item),
@@ -41,9 +41,9 @@ const either = <const Word extends string>(one: Word, other: Word) =>
 const asText = (given: unknown): unknown =>
   typeof given === 'number' || typeof given === 'boolean' ? `${given}` : given;
 
-const expression = after(asText, line);
+const expression = preprocessed(asText, line);
 const bindings = v.optional(v.record(bound, expression), {});
-const prose = (longest: number) => after(asText, words(longest));
+const prose = (longest: number) => preprocessed(asText, words(longest));
 const number = v.pipe(
   v.number(() => t('must be a number')),
   v.finite(() => t('must be a number')),
@@ -71,7 +71,7 @@ const AXIS_FIELDS = {
   scale: v.optional(either('linear', 'log'), 'linear'),
 };
 
-const varied = after(
+const varied = preprocessed(
   (given) => (isRecord(given) ? given : { values: given }),
   v.strictObject({
     values: v.pipe(
@@ -98,7 +98,7 @@ const step = v.strictObject({
   bind: bindings,
 });
 
-const measure = after(
+const measure = preprocessed(
   (given) => (isRecord(given) ? given : { value: given }),
   v.strictObject({
     value: expression,
@@ -137,7 +137,7 @@ const remark = v.strictObject({
   say: listOf(prose(500), 4),
 });
 
-const optionId = after(
+const optionId = preprocessed(
   asText,
   v.pipe(
     text(40),
@@ -177,7 +177,7 @@ export const FILE_SCHEMA = v.strictObject({
   vary: v.record(bound, varied, () =>
     t("must give a name its values, such as '{ $stores: [3, 5, 7] }'"),
   ),
-  seeds: whole(1, RUNS_MAX),
+  seeds: integer(1, RUNS_MAX),
   script: v.pipe(
     listOf(step, STEPS_MAX),
     v.minLength(1, () => t('is empty. Add a step, such as - until: 2s')),

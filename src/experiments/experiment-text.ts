@@ -3,7 +3,7 @@
 import { Document, isScalar, visit } from 'yaml';
 import { refuse } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
-import { LONGEST } from '../scenes/scene-text.ts';
+import { SCENE_LENGTH_MAX } from '../scenes/scene-yaml.ts';
 import { readYaml, type YamlRead } from '../scenes/yaml-text.ts';
 import { readExperiment } from './experiment-file.ts';
 import type { Experiment } from './experiment.ts';
@@ -17,11 +17,11 @@ const ALIASES_MAX = 20;
 
 /** Never throws on invalid text. */
 export function readExperimentText(text: string): YamlRead<{ readonly experiment: Experiment }> {
-  if (text.length > LONGEST)
+  if (text.length > SCENE_LENGTH_MAX)
     return refuse(
       t('The experiment has {length} characters, and Loom reads at most {most}.', {
         length: text.length,
-        most: LONGEST,
+        most: SCENE_LENGTH_MAX,
       }),
     );
   const read = readYaml<{ readonly experiment: Experiment }>(

@@ -7,7 +7,7 @@ export type VariedValue = number | string | boolean;
 
 export type Scale = 'linear' | 'log';
 
-export interface Varied {
+export interface VariedParam {
   /** The name includes its `$`. */
   readonly name: string;
   readonly values: readonly VariedValue[];
@@ -35,11 +35,13 @@ export interface Measure {
 }
 
 /** A random draw in the script. Each field is an expression. */
-export type Draw = { readonly below: string } | { readonly of: string; readonly percent: string };
+export type ExperimentDraw =
+  | { readonly below: string }
+  | { readonly of: string; readonly percent: string };
 
 /** A step's fields take effect in this order. */
-export interface Step {
-  readonly draw: Readonly<Record<string, Draw>>;
+export interface ExperimentStep {
+  readonly draw: Readonly<Record<string, ExperimentDraw>>;
   readonly do: readonly string[];
   readonly until: string | null;
   readonly within: string;
@@ -70,14 +72,14 @@ export interface Theory {
 }
 
 /** The author's comment on the results. It is shown only if `when` is true of them. */
-export interface Remark {
+export interface ExperimentRemark {
   readonly when: string;
   readonly title: string;
   readonly say: readonly string[];
 }
 
 /** A question that the learner answers after seeing the results. */
-export interface Ask {
+export interface ExperimentQuestion {
   readonly question: string;
   readonly options: readonly { readonly id: string; readonly text: string }[];
   /** The id of the right option. A student's copy omits it. */
@@ -85,7 +87,7 @@ export interface Ask {
 }
 
 /** One combination of the varied values. */
-export interface Point {
+export interface SweepPoint {
   /** Indexes into the values of the x axis and of the series. */
   readonly column: number;
   readonly series: number;
@@ -102,23 +104,23 @@ export interface Experiment {
   /** Each row is a label and a value that all runs have in common. */
   readonly same: readonly (readonly [string, string])[];
   readonly cluster: ClusterTemplate;
-  readonly x: Varied;
-  readonly series: Varied | null;
+  readonly x: VariedParam;
+  readonly series: VariedParam | null;
   /** In the order of the CSV: by column, then by series. */
-  readonly points: readonly Point[];
+  readonly points: readonly SweepPoint[];
   readonly seeds: number;
-  readonly script: readonly Step[];
+  readonly script: readonly ExperimentStep[];
   readonly measures: readonly [Measure, ...Measure[]];
   readonly theories: readonly Theory[];
-  readonly conclusions: readonly Remark[];
-  readonly notes: readonly Remark[];
-  readonly ask: Ask | null;
+  readonly conclusions: readonly ExperimentRemark[];
+  readonly notes: readonly ExperimentRemark[];
+  readonly ask: ExperimentQuestion | null;
   /** The fields as the author wrote them, in every language. Reading them again gives the same experiment. */
   readonly file: Readonly<Record<string, unknown>>;
 }
 
 /** The x axis comes first, and then the series, if there is one. */
-export const variedIn = ({ x, series }: Experiment): Varied[] =>
+export const variedIn = ({ x, series }: Experiment): VariedParam[] =>
   series === null ? [x] : [x, series];
 
 export interface RunId {
@@ -139,7 +141,7 @@ export interface FailedRun extends RunId {
   readonly reason: string;
 }
 
-export type Run = MeasuredRun | FailedRun;
+export type ExperimentRun = MeasuredRun | FailedRun;
 
 /** A learner's guess at the first measure of the first series, with one value for each column. */
-export type Guess = readonly (number | null)[];
+export type CurveGuess = readonly (number | null)[];

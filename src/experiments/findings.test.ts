@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { textOfParts } from '../projections/topics/wording/line.ts';
 import { experimentWith } from '../testing/fixtures/experiment-fields.ts';
-import type { Run } from './experiment.ts';
+import type { ExperimentRun } from './experiment.ts';
 import { findingsOf } from './findings.ts';
 import { medianOf, shareOf } from './statistics.ts';
 
 /** Each point gets three runs around its value. */
-const runsAround = (values: number[]): Run[] =>
+const runsAround = (values: number[]): ExperimentRun[] =>
   values.flatMap((value, point) =>
     [1, 2, 3].map((seed) => ({ ok: true, point, seed, values: [value + seed - 2], isLate: false })),
   );
@@ -47,7 +47,7 @@ test('flat curves that lie apart are the result, and chance is not blamed for it
 
 test('a flat median does not hide that many runs hit the time limit', () => {
   const runs = [0, 1, 2].flatMap((point) =>
-    Array.from({ length: 20 }, (_, i): Run => {
+    Array.from({ length: 20 }, (_, i): ExperimentRun => {
       const isLate = point === 2 && i < 9;
       return { ok: true, point, seed: i + 1, values: [isLate ? 5000 : 100 + i], isLate };
     }),
@@ -62,7 +62,7 @@ test('late runs are set beside the other runs with their result', () => {
     script: [{ until: 'now > 1', within: '8s', late: 'measure' }],
     measure: { ok: { value: 'now > 1', summary: 'share' } },
   });
-  const runs = [1, 2, 3, 4].map((seed): Run => {
+  const runs = [1, 2, 3, 4].map((seed): ExperimentRun => {
     const values = [Number(seed === 4)];
     return { ok: true, point: 0, seed, values, isLate: seed < 3 };
   });

@@ -1,7 +1,7 @@
 // Writes the summary shown beside an experiment's chart. The author's conclusion comes first if the runs support it.
 // Otherwise Loom describes the curve without claiming a reason for it.
 
-import { rich, t, type Part } from '../language/translate.ts';
+import { rich, t, type TextPart } from '../language/translate.ts';
 import { listed } from '../projections/state/format.ts';
 import {
   curveOf,
@@ -11,19 +11,25 @@ import {
   type CurvePoint,
   type CurveShape,
 } from './curve.ts';
-import type { Experiment, Guess, Measure, Remark, Run } from './experiment.ts';
-import { resultVocabulary, sayRemark, type Said } from './remarks.ts';
+import type {
+  Experiment,
+  CurveGuess,
+  Measure,
+  ExperimentRemark,
+  ExperimentRun,
+} from './experiment.ts';
+import { resultVocabulary, renderRemark, type RemarkText } from './remarks.ts';
 import { lateHeadline, lateWords } from './late-words.ts';
 import { summarize, type PointSummary } from './results.ts';
 import { labeledWords, measureWords, pointWords } from './value-words.ts';
 
-export interface Findings extends Said {
+export interface Findings extends RemarkText {
   /** The note says where the runs differ from a theory, and why. */
-  readonly note: Said | null;
+  readonly note: RemarkText | null;
 }
 
 export interface FindingsView {
-  readonly guess?: Guess | null;
+  readonly guess?: CurveGuess | null;
   /** The indexes of the series and of the measure that the chart shows. */
   readonly series?: number;
   readonly measure?: number;
@@ -37,7 +43,7 @@ interface Curve {
 
 export function findingsOf(
   experiment: Experiment,
-  runs: readonly Run[],
+  runs: readonly ExperimentRun[],
   view: FindingsView = {},
 ): Findings {
   const { guess = null, series = 0, measure = 0 } = view;
@@ -58,8 +64,8 @@ export function findingsOf(
       note: null,
     };
   const vocabulary = resultVocabulary(experiment, runs, series);
-  const firstTrue = (remarks: readonly Remark[]): Said | null =>
-    remarks.map((remark) => sayRemark(experiment, remark, vocabulary)).find((said) => said.ok) ??
+  const firstTrue = (remarks: readonly ExperimentRemark[]): RemarkText | null =>
+    remarks.map((remark) => renderRemark(experiment, remark, vocabulary)).find((said) => said.ok) ??
     null;
   const { title, paragraphs } = firstTrue(experiment.conclusions) ?? described;
   return {
@@ -87,7 +93,7 @@ function describe(
   measure: Measure,
   curves: readonly Curve[],
   summaries: readonly PointSummary[],
-): Said {
+): RemarkText {
   const { series } = experiment;
   const paragraphs = curves.map((curve) => {
     const range = rangeWords(experiment, measure, curve.shape);
@@ -165,7 +171,7 @@ function rangeWords(
   { x }: Experiment,
   measure: Measure,
   { kind, lowest, highest }: CurveShape,
-): Part[] {
+): TextPart[] {
   const { summary } = measure;
   const low = measureWords(measure, lowest.value);
   if (kind === 'constant')
@@ -188,8 +194,8 @@ function rangeWords(
 function guessWords(
   { x, measures: [measure] }: Experiment,
   curves: readonly Curve[],
-  guess: Guess | null,
-): Part[][] {
+  guess: CurveGuess | null,
+): TextPart[][] {
   const guessed = curves.find(({ series }) => series === 0)?.points ?? [];
   const miss = farthestMiss(measure, guessed, ({ column }) => guess?.[column]);
   if (miss === null) return [];
@@ -204,7 +210,7 @@ function guessWords(
   ];
 }
 
-function theoryNote(experiment: Experiment, curves: readonly Curve[]): Said | null {
+function theoryNote(experiment: Experiment, curves: readonly Curve[]): RemarkText | null {
   const [measure] = experiment.measures;
   const all = curves.flatMap(({ points }) => points);
   const paragraphs = experiment.theories.flatMap(({ name, values }) => {
@@ -225,7 +231,7 @@ function theoryNote(experiment: Experiment, curves: readonly Curve[]): Said | nu
   return paragraphs.length === 0 ? null : { title: t('How close is the theory?'), paragraphs };
 }
 
-function emptyWords(summaries: readonly PointSummary[]): Part[][] {
+function emptyWords(summaries: readonly PointSummary[]): TextPart[][] {
   const count = summaries.reduce((sum, { empty }) => sum + empty, 0);
   const words = rich(
     '{count, plural, one {# run has no value and is} other {# runs have no value and are}} left out.',

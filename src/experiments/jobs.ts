@@ -3,13 +3,13 @@
 import { thisThread, type Pool } from '../base/thread-pool.ts';
 import { SCHEDULE_JOBS } from '../schedules/jobs.ts';
 import { continueRuns, recordContinuation, redraw } from './odds/work/continuations.ts';
-import { surveyRun } from './odds/work/survey.ts';
+import { scanRun } from './odds/work/scan-run.ts';
 import { playRuns, recordRun } from './play-run.ts';
 
 export const JOBS = {
   runs: playRuns,
   recording: recordRun,
-  survey: surveyRun,
+  survey: scanRun,
   continuations: continueRuns,
   continuation: recordContinuation,
   redraw,

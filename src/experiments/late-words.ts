@@ -2,8 +2,8 @@
 
 import { must } from '../base/assert.ts';
 import { durationOf } from '../lab/syntax/read-duration.ts';
-import { rich, t, type Part } from '../language/translate.ts';
-import type { Experiment, Run } from './experiment.ts';
+import { rich, t, type TextPart } from '../language/translate.ts';
+import type { Experiment, ExperimentRun } from './experiment.ts';
 import type { PointSummary } from './results.ts';
 import { shareOf } from './statistics.ts';
 import { numberWords, pointWords, withUnit } from './value-words.ts';
@@ -41,7 +41,11 @@ export function lateHeadline(
 }
 
 /** Returns one paragraph, or none if no run was late. */
-export function lateWords(experiment: Experiment, runs: readonly Run[], measure: number): Part[][] {
+export function lateWords(
+  experiment: Experiment,
+  runs: readonly ExperimentRun[],
+  measure: number,
+): TextPart[][] {
   const measured = runs.filter((run) => run.ok);
   const late = measured.filter(({ isLate }) => isLate);
   const count = late.length;

@@ -2,7 +2,7 @@
 
 import { durationOf } from '../lab/syntax/read-duration.ts';
 import { t } from '../language/translate.ts';
-import type { Experiment, Step } from './experiment.ts';
+import type { Experiment, ExperimentStep } from './experiment.ts';
 
 export const RUNS_MAX = 100_000;
 export const COLUMNS_MAX = 40;
@@ -17,7 +17,8 @@ export const RUN_RECORDS_MAX = 2_000_000;
 export const EXPANDED_LINES_MAX = 1000;
 
 /** A condition counts as no time, because only a run can tell how long it takes. */
-export const secondsOf = (until: Step['until']): number => (durationOf(until ?? '') ?? 0) / 1e6;
+export const secondsOf = (until: ExperimentStep['until']): number =>
+  (durationOf(until ?? '') ?? 0) / 1e6;
 
 /** Returns why the experiment cannot run with this many seeds at each point, or null if it can. */
 export function seedsProblem({ points, script }: Experiment, seeds: number): string | null {

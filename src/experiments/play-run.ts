@@ -3,21 +3,27 @@
 
 import { must } from '../base/assert.ts';
 import { clonePlain } from '../base/plain.ts';
-import { forkPoint } from '../lab/fork.ts';
-import { startInMemory } from '../lab/in-memory.ts';
+import { forkPoint } from '../lab/in-memory/fork.ts';
+import { startInMemory } from '../lab/in-memory/in-memory.ts';
 import { t } from '../language/translate.ts';
 import { brokenFunction } from '../scenes/referee.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import { memoryHosts, type MemoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { variedIn, type Experiment, type Run, type RunId, type Step } from './experiment.ts';
+import {
+  variedIn,
+  type Experiment,
+  type ExperimentRun,
+  type RunId,
+  type ExperimentStep,
+} from './experiment.ts';
 import { RUN_RECORDS_MAX, RUN_SECONDS_MAX, runTooLongWords } from './limits.ts';
 import { clusterAt } from './point-cluster.ts';
 import { RunFailure, ScriptPlayer } from './script-player.ts';
 
 export interface PlayedRuns {
-  readonly runs: readonly Run[];
+  readonly runs: readonly ExperimentRun[];
   /** The total number of journal records, from which the caller estimates the cost of a run. */
   readonly records: number;
 }
@@ -27,7 +33,7 @@ export async function playRuns(job: {
   readonly runs: readonly RunId[];
 }): Promise<PlayedRuns> {
   const runner = new Runner(job.experiment, { isHashed: false });
-  const runs: Run[] = [];
+  const runs: ExperimentRun[] = [];
   let records = 0;
   for (const id of job.runs) {
     const { run, player } = await runner.play(id);
@@ -41,7 +47,7 @@ export async function playRuns(job: {
 export async function recordRun(job: {
   readonly experiment: Experiment;
   readonly run: RunId;
-}): Promise<{ readonly recording: string; readonly run: Run }> {
+}): Promise<{ readonly recording: string; readonly run: ExperimentRun }> {
   const { run, player } = await new Runner(job.experiment, { isHashed: true }).play(job.run);
   return { recording: player.lab.export(), run };
 }
@@ -50,7 +56,7 @@ export async function recordRun(job: {
 const FORK_FROM_RECORDS = 600;
 
 /** The points of one seed run consecutively, so the thread caches only the latest shared prefix between jobs. */
-let newestBeginning: { readonly key: string; readonly resume: () => Promise<ScriptPlayer> } | null =
+let cachedPrefix: { readonly key: string; readonly resume: () => Promise<ScriptPlayer> } | null =
   null;
 
 class Runner {
@@ -59,7 +65,7 @@ class Runner {
   readonly #clusters: ClusterConfig[] = [];
   /** Invariant checks add a tenth to the cost of a run, so they are enabled only if an expression uses them. */
   readonly #isJudged: boolean;
-  readonly #commonSteps: readonly Step[];
+  readonly #commonSteps: readonly ExperimentStep[];
 
   constructor(experiment: Experiment, { isHashed }: { readonly isHashed: boolean }) {
     this.#isHashed = isHashed;
@@ -69,20 +75,19 @@ class Runner {
     this.#commonSteps = this.#isJudged ? [] : commonSteps(experiment);
   }
 
-  async play(id: RunId): Promise<{ readonly run: Run; readonly player: ScriptPlayer }> {
+  async play(id: RunId): Promise<{ readonly run: ExperimentRun; readonly player: ScriptPlayer }> {
     const { script, measures, points } = this.#experiment;
     const point = must(points[id.point], 'the point of a run');
     const cluster = (this.#clusters[id.point] ??= clusterAt(this.#experiment.cluster, point));
     const key = (): string => JSON.stringify([id.seed, cluster, this.#commonSteps, this.#isHashed]);
     const hosts = memoryHosts();
-    const shared =
-      newestBeginning !== null && newestBeginning.key === key() ? newestBeginning : null;
+    const shared = cachedPrefix !== null && cachedPrefix.key === key() ? cachedPrefix : null;
     let player = await (shared?.resume() ?? this.#start(id.seed, cluster, hosts));
     try {
       await player.play(this.#commonSteps);
       if (shared === null && player.lab.conductor.records >= FORK_FROM_RECORDS) {
-        newestBeginning = { key: key(), resume: await resumable(player, id.seed, hosts) };
-        player = await newestBeginning.resume();
+        cachedPrefix = { key: key(), resume: await resumable(player, id.seed, hosts) };
+        player = await cachedPrefix.resume();
       }
       player.bind(point.values);
       await player.play(script);
@@ -115,7 +120,7 @@ class Runner {
 }
 
 /** Points with the same cluster run identically until a step uses a varied name. */
-function commonSteps(experiment: Experiment): readonly Step[] {
+function commonSteps(experiment: Experiment): readonly ExperimentStep[] {
   const { script } = experiment;
   const first = script.findIndex((step) =>
     variedIn(experiment).some(({ name }) => JSON.stringify(step).includes(name)),

@@ -3,10 +3,10 @@
 import { pdsProblem } from '../lab/recording/recording-format.ts';
 import type { FieldPath } from '../lab/syntax/field-path.ts';
 import { t } from '../language/translate.ts';
-import { clusterWrong } from '../scenes/scene-meaning.ts';
+import { sceneClusterProblem } from '../scenes/validate-scene.ts';
 import { clusterOf } from '../scenes/scene-run.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
-import type { ClusterTemplate, Point } from './experiment.ts';
+import type { ClusterTemplate, SweepPoint } from './experiment.ts';
 import { accepted, FieldError, refuseField } from './field-error.ts';
 import { evaluateWith, expand, fill } from './placeholders.ts';
 
@@ -16,7 +16,7 @@ export function settingValue(text: string): number | boolean | null {
 }
 
 /** Throws a `FieldError` if the cluster is invalid. The parser has checked every point, so this never throws during a run. */
-export function clusterAt(template: ClusterTemplate, point: Point): ClusterConfig {
+export function clusterAt(template: ClusterTemplate, point: SweepPoint): ClusterConfig {
   const evaluate = evaluateWith(point.values);
   const valueAt = (path: FieldPath, given: number | boolean | string): number | boolean => {
     if (typeof given !== 'string') return given;
@@ -51,7 +51,7 @@ export function clusterAt(template: ClusterTemplate, point: Point): ClusterConfi
     accounts: list('accounts'),
   };
   refuseField(['cluster', 'pds'], pdsProblem(cluster.pds));
-  const problem = clusterWrong({ cluster });
+  const problem = sceneClusterProblem({ cluster });
   if (problem !== null) refuseField(problem.path, problem.message);
   return clusterOf({ cluster });
 }

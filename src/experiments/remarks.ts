@@ -12,23 +12,29 @@ import {
 } from '../base/expression.ts';
 import { evaluateText, valueWords } from '../lab/conditions/evaluation.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import { t, type Part } from '../language/translate.ts';
+import { t, type TextPart } from '../language/translate.ts';
 import { series as inSeries } from '../projections/state/format.ts';
 import { textOfParts } from '../projections/topics/wording/line.ts';
-import type { Experiment, Measure, Remark, Run, Varied } from './experiment.ts';
+import type {
+  Experiment,
+  Measure,
+  ExperimentRemark,
+  ExperimentRun,
+  VariedParam,
+} from './experiment.ts';
 import { PLACEHOLDER, vocabularyWith } from './placeholders.ts';
 import { summarize } from './results.ts';
 import { measureWords, numberWords } from './value-words.ts';
 
-export interface Said {
+export interface RemarkText {
   readonly title: string;
-  readonly paragraphs: readonly (readonly Part[])[];
+  readonly paragraphs: readonly (readonly TextPart[])[];
 }
 
 /** Each measure is a function from a point to its median or share, and so is `theory`. `shown` is the default series. */
 export function resultVocabulary(
   experiment: Experiment,
-  runs: readonly Run[],
+  runs: readonly ExperimentRun[],
   shown: number,
 ): Vocabulary {
   const { x, series, measures, theories } = experiment;
@@ -54,7 +60,7 @@ export function resultVocabulary(
   return vocabularyWith(names, Object.fromEntries(functions));
 }
 
-function positionIn({ name, values }: Varied, given: CallArgument | undefined): number {
+function positionIn({ name, values }: VariedParam, given: CallArgument | undefined): number {
   const position = values.findIndex((value) => value === given);
   if (position >= 0) return position;
   throw new BadArgument(
@@ -63,16 +69,16 @@ function positionIn({ name, values }: Varied, given: CallArgument | undefined): 
 }
 
 /** Refuses, with the reason, if the results do not support the remark. */
-export function sayRemark(
+export function renderRemark(
   experiment: Experiment,
-  remark: Remark,
+  remark: ExperimentRemark,
   vocabulary: Vocabulary,
-): Read<Said> {
+): Read<RemarkText> {
   const holds = evaluateText(remark.when, vocabulary);
   if (!holds.ok) return holds;
   if (!isTrue(holds.value))
     return refuse(t('`{condition}` is false for these runs.', { condition: remark.when }));
-  const texts: Part[][] = [];
+  const texts: TextPart[][] = [];
   for (const text of [remark.title, ...remark.say]) {
     const filled = withResults(experiment, text, vocabulary);
     if (!filled.ok) return filled;
@@ -86,8 +92,8 @@ function withResults(
   experiment: Experiment,
   text: string,
   vocabulary: Vocabulary,
-): Read<{ readonly parts: Part[] }> {
-  const parts: Part[] = [];
+): Read<{ readonly parts: TextPart[] }> {
+  const parts: TextPart[] = [];
   // Splitting puts the expressions at the odd positions.
   for (const [i, piece] of text.split(PLACEHOLDER).entries()) {
     if (i % 2 === 0) {

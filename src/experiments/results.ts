@@ -1,6 +1,6 @@
 // Sorts and summarizes the runs of an experiment. Nothing here depends on the order in which they finished.
 
-import type { Experiment, Run } from './experiment.ts';
+import type { Experiment, ExperimentRun } from './experiment.ts';
 import { medianMargin, medianOf, shareOf, type Estimate } from './statistics.ts';
 
 export interface PointSummary {
@@ -15,16 +15,16 @@ export interface PointSummary {
   readonly margin: Estimate | null;
 }
 
-export const inRowOrder = (runs: readonly Run[]): Run[] =>
+export const inRowOrder = (runs: readonly ExperimentRun[]): ExperimentRun[] =>
   runs.toSorted((a, b) => a.point - b.point || a.seed - b.seed);
 
 /** Returns one summary for each point. */
 export function summarize(
   { points, measures }: Experiment,
-  runs: readonly Run[],
+  runs: readonly ExperimentRun[],
   measure = 0,
 ): PointSummary[] {
-  const byPoint = points.map((): Run[] => []);
+  const byPoint = points.map((): ExperimentRun[] => []);
   for (const run of runs) byPoint[run.point]?.push(run);
   return byPoint.map((ofPoint) => {
     const measured = ofPoint.filter((run) => run.ok);

@@ -1,7 +1,7 @@
 // Distributes the runs of an experiment across threads. Seed 1 runs at every point first, so the whole curve appears
 // early.
 
-import type { Experiment, Run, RunId } from './experiment.ts';
+import type { Experiment, ExperimentRun, RunId } from './experiment.ts';
 import { inRowOrder } from './results.ts';
 import type { Threads } from './threads.ts';
 
@@ -12,7 +12,7 @@ export interface RunOptions {
   readonly to?: number;
   /** Runs to skip, because they finished before an earlier cancellation. */
   readonly done?: readonly RunId[];
-  readonly onRuns?: (runs: readonly Run[]) => void;
+  readonly onRuns?: (runs: readonly ExperimentRun[]) => void;
   /** Both numbers count only the runs of this call. */
   readonly onProgress?: ((done: number, total: number) => void) | undefined;
   readonly signal?: { readonly aborted: boolean };
@@ -22,10 +22,13 @@ export interface RunOptions {
 const RECORDS_PER_JOB = 20_000;
 
 /** Resolves with the new runs in the order of the CSV. After an abort, those are the runs that had finished. */
-export async function runExperiment(experiment: Experiment, options: RunOptions): Promise<Run[]> {
+export async function runExperiment(
+  experiment: Experiment,
+  options: RunOptions,
+): Promise<ExperimentRun[]> {
   const { threads, onRuns, onProgress, signal } = options;
   const planned = plannedRuns(experiment, options);
-  const finished: Run[] = [];
+  const finished: ExperimentRun[] = [];
   const isAborted = (): boolean => signal?.aborted === true;
   let handedOut = 0;
   let records = 0;

@@ -1,9 +1,9 @@
 // Executes an experiment's script in one cluster and evaluates its measures.
 
 import type { Value } from '../base/expression.ts';
-import { below, luck, newRng, type Rng } from '../base/rng.ts';
+import { below, chance, newRng, type Rng } from '../base/rng.ts';
 import { valueWords } from '../lab/conditions/evaluation.ts';
-import type { Lab } from '../lab/lab.ts';
+import type { ClusterLab } from '../lab/lab.ts';
 import type { Read } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
 import { failureWords } from '../scenes/scene-run.ts';
@@ -14,7 +14,7 @@ import {
   waitFor,
   type StepProblem,
 } from '../scenes/step-parts.ts';
-import type { Draw, Measure, Step } from './experiment.ts';
+import type { ExperimentDraw, Measure, ExperimentStep } from './experiment.ts';
 import { expand, fill, type Evaluate } from './placeholders.ts';
 
 /** Ends a single run. The message appears in the results as the reason for the failure. */
@@ -30,13 +30,13 @@ export interface ScriptState {
 }
 
 export class ScriptPlayer {
-  readonly lab: Lab;
+  readonly lab: ClusterLab;
   readonly state: ScriptState;
   readonly #seed: number;
   readonly #evaluate: Evaluate = (expression) => this.lab.evaluate(expression);
 
   constructor(
-    lab: Lab,
+    lab: ClusterLab,
     seed: number,
     state: ScriptState = { stepsDone: 0, isLate: false, bound: {}, streams: {} },
   ) {
@@ -52,7 +52,7 @@ export class ScriptPlayer {
   }
 
   /** Runs the steps that have not run yet. */
-  async play(script: readonly Step[]): Promise<void> {
+  async play(script: readonly ExperimentStep[]): Promise<void> {
     for (const step of script.slice(this.state.stepsDone)) {
       for (const [name, draw] of Object.entries(step.draw))
         this.bind({ [name]: this.#draw(name, draw) });
@@ -91,7 +91,7 @@ export class ScriptPlayer {
     return Number(number.toFixed(6));
   }
 
-  #draw(name: string, draw: Draw): Value {
+  #draw(name: string, draw: ExperimentDraw): Value {
     const stream = (this.state.streams[name] ??= newRng(this.#seed, name));
     const place = `draw.${name}`;
     if ('below' in draw) return below(stream, this.#numberIn(place, draw.below, [1, 1e9]));
@@ -104,7 +104,7 @@ export class ScriptPlayer {
         values: [],
       });
     const perMillion = this.#numberIn(place, draw.percent, [0, 100]) * 10_000;
-    return (value as Value[]).filter(() => luck(stream, perMillion));
+    return (value as Value[]).filter(() => chance(stream, perMillion));
   }
 
   #numberIn(place: string, text: string, [least, most]: readonly [number, number]): number {
@@ -125,7 +125,7 @@ export class ScriptPlayer {
     }
   }
 
-  async #wait({ until, within, late }: Step): Promise<void> {
+  async #wait({ until, within, late }: ExperimentStep): Promise<void> {
     if (until === null) return;
     const { text } = this.#accepted('until', until, fill(until, this.#evaluate));
     const problem = await waitFor(this.lab, text, within);

@@ -5,7 +5,7 @@ import { valueWords } from '../lab/conditions/evaluation.ts';
 import type { FieldPath } from '../lab/syntax/field-path.ts';
 import { t } from '../language/translate.ts';
 import type { FileFields } from './experiment-schema.ts';
-import type { Experiment, Point, Theory } from './experiment.ts';
+import type { Experiment, SweepPoint, Theory } from './experiment.ts';
 import { accepted, FieldError } from './field-error.ts';
 import { evaluateWith } from './placeholders.ts';
 
@@ -34,7 +34,7 @@ export function theoryOf(
 function predicted(
   formula: string,
   bind: TheoryFields['bind'],
-  point: Point,
+  point: SweepPoint,
   path: FieldPath,
 ): number | null {
   const names: Record<string, Value> = { ...point.values };

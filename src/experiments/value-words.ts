@@ -4,7 +4,7 @@ import { must } from '../base/assert.ts';
 import { t } from '../language/translate.ts';
 import { series as inSeries } from '../projections/state/format.ts';
 import { SETTINGS } from '../tikv/config.ts';
-import type { Experiment, FailedRun, Measure, Point, Varied } from './experiment.ts';
+import type { Experiment, FailedRun, Measure, SweepPoint, VariedParam } from './experiment.ts';
 
 /** Rounds to three significant digits, but keeps every digit before the decimal point. */
 export const numberWords = (value: number): string =>
@@ -31,7 +31,7 @@ export function measureWords({ percent, unit }: Measure, value: number): string 
 }
 
 /** A varied value is never rounded, because the author chose it. */
-export function variedWords({ values, names, unit }: Varied, index: number): string {
+export function variedWords({ values, names, unit }: VariedParam, index: number): string {
   const value = must(values[index], 'a varied value');
   if (names !== null) return must(names[index], 'the name of a value');
   return typeof value === 'number'
@@ -40,7 +40,7 @@ export function variedWords({ values, names, unit }: Varied, index: number): str
 }
 
 /** A bare `3` or `true` says nothing in a sentence, so it gets its label: `Replicas = 3`. */
-export function labeledWords(varied: Varied, index: number): string {
+export function labeledWords(varied: VariedParam, index: number): string {
   const value = variedWords(varied, index);
   const isBare = /^(?:[-\d.,]*|true|false)$/.test(value);
   return isBare ? t('{label}\u00A0=\u00A0{value}', { label: varied.label, value }) : value;
@@ -54,7 +54,7 @@ export function pointWords({ x, series, points }: Experiment, index: number): st
 }
 
 /** Formats a point for error messages, using the file's names: `$range = 5, $logs = equal`. */
-export const pointCode = ({ values }: Point): string =>
+export const pointCode = ({ values }: SweepPoint): string =>
   inSeries(Object.entries(values).map(([name, value]) => `${name} = ${value}`));
 
 export const failureWords = ({ points }: Experiment, { point, seed, reason }: FailedRun): string =>

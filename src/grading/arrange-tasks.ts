@@ -6,17 +6,19 @@ import { blocksOf, namesBlocks } from './blocks.ts';
 type Tasks = readonly Task[];
 
 /** Gives every task its block. A handwritten file may name a block only on its first task, which an edit could remove. */
-const spelledOut = (tasks: Tasks): (Task & { readonly block: number })[] =>
+const withExplicitBlocks = (tasks: Tasks): (Task & { readonly block: number })[] =>
   blocksOf({ tasks }).flatMap(({ id, tasks: own }) =>
     own.map(({ task }) => ({ ...task, block: id })),
   );
 
 export const withoutTask = (tasks: Tasks, task: Task): Tasks =>
-  (namesBlocks(tasks) ? spelledOut(tasks) : tasks).filter((each) => keyOf(each) !== keyOf(task));
+  (namesBlocks(tasks) ? withExplicitBlocks(tasks) : tasks).filter(
+    (each) => keyOf(each) !== keyOf(task),
+  );
 
 /** Puts a challenge at the end of a block, and any other task before the challenges that end the block. */
 export function withTaskIn(tasks: Tasks, task: Task, block: number): Tasks {
-  const others = spelledOut(tasks).filter((each) => keyOf(each) !== keyOf(task));
+  const others = withExplicitBlocks(tasks).filter((each) => keyOf(each) !== keyOf(task));
   const staysAhead = (each: Task): boolean =>
     task.kind === 'challenge' || each.kind !== 'challenge';
   const last = others.findLastIndex(
@@ -33,7 +35,7 @@ export function withTask(tasks: Tasks, task: Task): Tasks {
 
 /** Swaps a task with its neighbor. At the edge of its block, the task joins the neighbor's block instead. */
 export function withTaskMoved(tasks: Tasks, index: number, by: -1 | 1): Tasks {
-  const all: Tasks = namesBlocks(tasks) ? spelledOut(tasks) : tasks;
+  const all: Tasks = namesBlocks(tasks) ? withExplicitBlocks(tasks) : tasks;
   const task = all[index];
   const neighbor = all[index + by];
   if (task === undefined || neighbor === undefined) return tasks;

@@ -5,7 +5,7 @@
 import { t } from '../language/translate.ts';
 import { readBody, writeBody } from '../lab/recording/link-body.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import { MADE_MAX } from '../scenes/scene-link.ts';
+import { SCENE_LINK_LENGTH_MAX } from '../scenes/scene-link.ts';
 import {
   assignmentData,
   readAssignment,
@@ -26,12 +26,12 @@ export const assignmentFragment = (assignment: Assignment): string =>
 
 export function writeAssignmentLink(assignment: Assignment): Read<{ readonly fragment: string }> {
   const fragment = assignmentFragment(assignment);
-  return fragment.length <= MADE_MAX
+  return fragment.length <= SCENE_LINK_LENGTH_MAX
     ? { ok: true, fragment }
     : refuse(
         t(
           'This link would have {length} characters, and many programs cut off links longer than {most}. Give your class a file instead, or divide the assignment in two.',
-          { length: fragment.length, most: MADE_MAX },
+          { length: fragment.length, most: SCENE_LINK_LENGTH_MAX },
         ),
       );
 }

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { assignmentWith } from '../testing/fixtures/class.ts';
-import { emptySheet, scoreOf, type Sheet } from './sheet.ts';
+import { emptySheet, scoreOf, type ScoreSheet } from './score-sheet.ts';
 
 test.each([
   ['pass', 1, 0],
@@ -26,7 +26,7 @@ test.each([
   expect(() => read(invalid)).toThrow(field);
 });
 
-test.each<[string, Sheet['standings'], number]>([
+test.each<[string, ScoreSheet['standings'], number]>([
   ['a lesson earns its share, rounded', { 'lesson:who-can-win': [2, 3] }, 17],
   ['half a challenge earns nothing', { 'challenge:two-leaders': [1, 2] }, 0],
   [

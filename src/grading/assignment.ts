@@ -4,7 +4,7 @@
 import * as v from 'valibot';
 import { closestWord } from '../base/closest-word.ts';
 import type { Experiment } from '../experiments/experiment.ts';
-import { mainText, type Text } from '../language/authored.ts';
+import { mainText, type LocalizedText } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { problemWords, type FieldPath } from '../lab/syntax/field-path.ts';
@@ -20,7 +20,7 @@ import {
   unpackScene,
 } from '../scenes/for-students.ts';
 import { readScene } from '../scenes/scene-reader.ts';
-import { readSceneText } from '../scenes/scene-text.ts';
+import { readSceneText } from '../scenes/scene-yaml.ts';
 import { inLanguages } from '../scenes/field-schemas.ts';
 import { sceneTitle } from '../scenes/scene-words.ts';
 import type { Puzzle } from '../puzzles/puzzle.ts';
@@ -29,12 +29,12 @@ import {
   experimentForStudents,
   experimentTask,
   noAnswerWords,
-  readOwnExperiment,
+  readCustomExperiment,
   type ExperimentTask,
 } from './experiment-task.ts';
 import { nameWords } from './files/people.ts';
 import type { AnswerKey } from './lesson-revision.ts';
-import { puzzleForStudents, puzzleTask, readOwnPuzzle, type PuzzleTask } from './puzzle-task.ts';
+import { puzzleForStudents, puzzleTask, readCustomPuzzle, type PuzzleTask } from './puzzle-task.ts';
 
 export const ASSIGNMENT_FORMAT = 'loom-assignment/1';
 export const TASKS_MAX = 30;
@@ -43,7 +43,7 @@ const REVISION_MAX = 1000;
 export const BLOCK_MAX = 100;
 
 /** The fields that tasks share. Use `taskTitle` to get a task's title. */
-interface Weighted {
+interface TaskBase {
   readonly id: string;
   /** The task's weight in the score. Read it with `pointsOf`. */
   readonly points?: number;
@@ -51,7 +51,7 @@ interface Weighted {
   readonly block?: number;
 }
 
-interface WithScene extends Weighted {
+interface WithScene extends TaskBase {
   readonly scene: Scene;
   /** Whether the scene is custom. A custom scene is embedded in the assignment, and a built-in one is referenced by id. */
   readonly isOwn: boolean;
@@ -73,15 +73,15 @@ export interface LessonTask extends WithScene {
   readonly isCase?: true;
 }
 
-export interface RuleTask extends Weighted {
+export interface RuleTask extends TaskBase {
   readonly kind: 'rule';
   /** The custom exercise, or null for a built-in one. */
-  readonly own: OwnRule | null;
+  readonly own: CustomRule | null;
 }
 
 /** A teacher's custom rule exercise. Its contents are opaque to this module. */
-interface OwnRule {
-  readonly title: Text;
+interface CustomRule {
+  readonly title: LocalizedText;
   /** The teacher's file, or null in the students' copy. */
   readonly file: object | null;
   /** The students' version, which has the outcomes of the small cases instead of the answer. */
@@ -96,9 +96,9 @@ export interface Assignment {
   readonly id: string;
   /** A hand-in is graded only by the revision that it names. Read it with `revisionNumber`. */
   readonly revision?: number;
-  readonly title: Text;
+  readonly title: LocalizedText;
   /** The teacher's introduction, shown above the tasks. */
-  readonly about: Text | null;
+  readonly about: LocalizedText | null;
   /** The minimum score, in percent, that is reported to a learning platform as "passed". */
   readonly pass: number | null;
   /** With `made`, a prediction earns its credit even if it is wrong. By default, only right answers count. */
@@ -368,7 +368,7 @@ function readTask(
 }
 
 /** Reads a custom task from a file name or from inline contents. `unknown` builds the error for a missing file. */
-function readOwnTask(
+function readCustomTask(
   what: unknown,
   open: OpenFile,
   readOwn: (given: unknown) => Read<{ readonly task: Task }>,
@@ -390,7 +390,7 @@ function readRule(what: unknown, library: Library, open: OpenFile): Read<{ reado
   const { rules } = library;
   const rule = rules.find(({ id }, i) => [id, `${i + 1}`].includes(builtInName(what)));
   if (rule !== undefined) return { ok: true, task: rule };
-  return readOwnTask(what, open, library.ownRule, (name) =>
+  return readCustomTask(what, open, library.ownRule, (name) =>
     t(
       'There is no built-in rule exercise or file {name}. Put its file with the assignment’s, or use one of: {known}.',
       { name, known: series(rules.map(({ id }) => id)) },
@@ -405,7 +405,7 @@ function readExperimentTask(
 ): Read<{ readonly task: Task }> {
   const builtIn = library.experiment(builtInName(what));
   if (builtIn !== null) return experimentTask(builtIn, false);
-  return readOwnTask(what, open, readOwnExperiment, (name) =>
+  return readCustomTask(what, open, readCustomExperiment, (name) =>
     t(
       'There is no built-in experiment or file {name}. Put its file with the assignment’s, or use one of: {known}.',
       { name, known: series(library.experimentIds) },
@@ -420,7 +420,7 @@ function readPuzzleTask(
 ): Read<{ readonly task: Task }> {
   const builtIn = puzzles.find(({ id }) => id === builtInName(what));
   if (builtIn !== undefined) return { ok: true, task: puzzleTask(builtIn, false) };
-  return readOwnTask(what, open, readOwnPuzzle, (name) =>
+  return readCustomTask(what, open, readCustomPuzzle, (name) =>
     t(
       'There is no built-in puzzle or file {name}. Put its file with the assignment’s, or use one of: {known}.',
       { name, known: series(puzzles.map(({ id }) => id)) },
@@ -434,7 +434,9 @@ function readSceneTask(
   open: OpenFile,
 ): Read<{ readonly task: Task }> {
   const builtIn = typeof what === 'string' ? library.revisions(what.toLowerCase()).at(-1) : null;
-  const read = builtIn ? ({ ok: true, scene: builtIn } as const) : ownScene(what, library, open);
+  const read = builtIn
+    ? ({ ok: true, scene: builtIn } as const)
+    : readCustomScene(what, library, open);
   if (!read.ok) return read;
   const { scene } = read;
   if (scene.challenge === null && questionCount(scene) === 0)
@@ -446,7 +448,7 @@ function readSceneTask(
   return { ok: true, task: builtIn ? builtInTask(scene, library) : sceneTask(scene, true) };
 }
 
-function ownScene(
+function readCustomScene(
   what: unknown,
   library: Library,
   open: OpenFile,

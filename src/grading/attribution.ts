@@ -2,8 +2,8 @@
 // hand-ins are from one person, so they share a decision only if they come from the same account.
 
 import { inEnglish } from '../language/translate.ts';
-import type { Entry } from './entry.ts';
-import { locationWords } from './files/place.ts';
+import type { GradeEntry } from './entry.ts';
+import { locationWords } from './files/location.ts';
 import { nameKey } from './names.ts';
 import { accountOf, nameOfLocation, only, type Roster } from './roster.ts';
 
@@ -14,7 +14,7 @@ import { accountOf, nameOfLocation, only, type Roster } from './roster.ts';
 export type Decisions = ReadonlyMap<string, string>;
 
 /** A group of hand-ins that need a single decision from the teacher. */
-export interface Unknown {
+export interface UnknownSender {
   readonly key: string;
   readonly name: string;
   readonly suggestion: string | null;
@@ -25,28 +25,28 @@ export interface Unknown {
 }
 
 /** A decision under this key applies to one hand-in only, not to later files or pastes with the same name. */
-export const handInKey = (entry: Entry): string =>
+export const handInKey = (entry: GradeEntry): string =>
   `${inEnglish(() => locationWords(entry))} (${entry.fingerprint || entry.by})`;
 
-const givenName = ({ owner, by }: Entry): string => owner?.name || by || owner?.email || '';
+const givenName = ({ owner, by }: GradeEntry): string => owner?.name || by || owner?.email || '';
 
 /** A decision under this key also applies to the sender's later hand-ins. */
-function senderKey(entry: Entry, account = accountOf(entry.owner)): string {
+function senderKey(entry: GradeEntry, account = accountOf(entry.owner)): string {
   const name = givenName(entry);
   return name === '' ? inEnglish(() => locationWords(entry)) : `${nameKey(name)} ${account}`;
 }
 
 export class Attribution {
   /** The key of the decision that `of` applied to each entry. */
-  readonly decidedBy = new Map<Entry, string>();
+  readonly decidedBy = new Map<GradeEntry, string>();
   readonly #roster: Roster;
   readonly #decisions: Decisions;
-  readonly #claimed = new Map<Entry, string | null>();
+  readonly #claimed = new Map<GradeEntry, string | null>();
   /** The accounts, or hand-ins without an account, that appear to belong to the same student. */
   readonly #rivals = new Map<string, Set<string>>();
   readonly #sentBy = new Map<string, number>();
 
-  constructor(entries: readonly Entry[], roster: Roster, decisions: Decisions) {
+  constructor(entries: readonly GradeEntry[], roster: Roster, decisions: Decisions) {
     this.#roster = roster;
     this.#decisions = decisions;
     for (const entry of entries) {
@@ -61,7 +61,7 @@ export class Attribution {
   }
 
   /** The name of the student's row, or what the teacher has to decide. */
-  of(entry: Entry): string | Unknown {
+  of(entry: GradeEntry): string | UnknownSender {
     const claimed = this.#claimed.get(entry) ?? null;
     const student =
       this.#follow(entry, handInKey(entry)) ?? (this.#isContested(entry) ? null : claimed);
@@ -95,11 +95,11 @@ export class Attribution {
   }
 
   /** Whether the hand-in was attributed by its name alone. */
-  restsOnName(entry: Entry): boolean {
+  restsOnName(entry: GradeEntry): boolean {
     return accountOf(entry.owner) === '' && this.decidedBy.get(entry) !== handInKey(entry);
   }
 
-  #follow(entry: Entry, key: string): string | null {
+  #follow(entry: GradeEntry, key: string): string | null {
     const student = this.#roster.named(this.#decisions.get(key) ?? '');
     if (student !== null) this.decidedBy.set(entry, key);
     return student;
@@ -109,7 +109,7 @@ export class Attribution {
    * Two accounts with the same name may be two people, one of whom is not on the roster. Likewise, one of two hand-ins
    * signed `Li Wei` may be from their classmate Wei Li.
    */
-  #isContested(entry: Entry): boolean {
+  #isContested(entry: GradeEntry): boolean {
     const { owner } = entry;
     if (this.#rivalsOf(entry).size < 2) return false;
     return owner !== null && accountOf(owner) !== ''
@@ -118,7 +118,7 @@ export class Attribution {
   }
 
   /** A student has a different account for each kind of source, so only accounts of the same kind can conflict. */
-  #rivalsOf(entry: Entry): Set<string> {
+  #rivalsOf(entry: GradeEntry): Set<string> {
     const kind = accountOf(entry.owner) === '' ? 'name' : entry.owner?.saidBy;
     const key = `${kind} ${this.#claimed.get(entry)}`;
     const rivals = this.#rivals.get(key) ?? new Set<string>();

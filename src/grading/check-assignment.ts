@@ -8,7 +8,7 @@ import { t } from '../language/translate.ts';
 import { attemptWith, checkScene } from '../scenes/check-scene.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { failureWords } from '../scenes/scene-run.ts';
-import type { Finding } from '../scenes/scene-warnings.ts';
+import type { SceneFinding } from '../scenes/scene-warnings.ts';
 import { checkPuzzle } from '../puzzles/judge-puzzle.ts';
 import {
   questionCount,
@@ -27,7 +27,7 @@ const IDLE_TRIED = 2;
 // Untranslated: the seeds are derived from these names.
 const SOME_NAMES = Array.from({ length: SEEDS_TRIED }, (_, i) => `student ${i + 1}`);
 
-export interface TaskFinding extends Finding {
+export interface TaskFinding extends SceneFinding {
   /** Set if a fixed seed would solve the problem. */
   readonly needsFixedSeed?: true;
 }

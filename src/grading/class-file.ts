@@ -5,7 +5,7 @@ import { strFromU8, strToU8, zipSync } from 'fflate';
 import { base64Of } from '../lab/recording/base64.ts';
 import { LINK_LENGTH_MAX } from '../lab/recording/link-body.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import type { Text } from '../language/authored.ts';
+import type { LocalizedText } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 import { sceneFragment } from '../scenes/scene-link.ts';
@@ -21,7 +21,7 @@ export interface ClassContent {
   /** The links of the lessons that the course lists. */
   readonly lessons: readonly string[];
   /** The title to show when scripts cannot run. */
-  readonly title?: Text | undefined;
+  readonly title?: LocalizedText | undefined;
 }
 
 export function classContent(

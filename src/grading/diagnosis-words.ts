@@ -2,7 +2,7 @@
 
 import { inLanguage } from '../language/authored.ts';
 import { paragraph, t } from '../language/translate.ts';
-import { attemptFailureWords, unmetOf } from '../scenes/attempt.ts';
+import { attemptFailureWords, unmetGoals } from '../scenes/attempt.ts';
 import { sceneText } from '../scenes/scene-words.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import {
@@ -13,7 +13,7 @@ import {
   type PuzzleDiagnosis,
   type RuleJudgment,
   type RunDiagnosis,
-  type State,
+  type GradeStatus,
 } from './diagnosis.ts';
 import { guessWords, optionWords, type ExperimentVerdict } from './experiment-work.ts';
 import { fixVerdictWords, HALVES, halvesSolved, orderVerdictWords } from './puzzle-work.ts';
@@ -21,7 +21,7 @@ import { fixVerdictWords, HALVES, halvesSolved, orderVerdictWords } from './puzz
 /** Shortens a student's name to the first name, unless a classmate shares it. */
 export type Shorten = (student: string) => string;
 
-export const STATE_WORDS: Readonly<Record<State, () => string>> = {
+export const STATE_WORDS: Readonly<Record<GradeStatus, () => string>> = {
   solved: () => t('Solved'),
   attempted: () => t('Not solved'),
   copied: () => t('Copied (context: from a classmate)'),
@@ -55,7 +55,7 @@ function countGoals(run: RunDiagnosis): { met: number; all: number } {
 }
 
 /** A label short enough for a cell, such as `5 actions` or `2 of 3 right`. */
-export function briefWords(diagnosis: Diagnosis, short: Shorten): string {
+export function diagnosisLabel(diagnosis: Diagnosis, short: Shorten): string {
   switch (diagnosis.kind) {
     case 'solved':
       return t('{actions, plural, one {# action} other {# actions}}', {
@@ -141,7 +141,7 @@ function reasonWords(diagnosis: Diagnosis): string | null {
     case 'rule':
       return diagnosis.verdict === 'right' ? null : inLanguage(diagnosis.note);
     case 'experiment':
-      return givenWords(diagnosis);
+      return responseWords(diagnosis);
     case 'puzzle':
       return paragraph([
         diagnosis.isBroken ? null : orderVerdictWords(diagnosis),
@@ -189,7 +189,7 @@ function reasonWords(diagnosis: Diagnosis): string | null {
   }
 }
 
-const givenWords = ({ experiment, verdict, guess, answer }: ExperimentDiagnosis): string =>
+const responseWords = ({ experiment, verdict, guess, answer }: ExperimentDiagnosis): string =>
   paragraph([
     verdict === 'no-guess'
       ? t('An answer counts only after a guess.')
@@ -204,7 +204,7 @@ function attemptWords({ scene, attempt }: RunDiagnosis): string | null {
   if (attempt.solvedAt !== null)
     return t('Given again at their times, its commands solve the challenge.');
   if (attempt.failed !== null) return attemptFailureWords(scene, attempt.failed);
-  const unmet = unmetOf(scene, attempt);
+  const unmet = unmetGoals(scene, attempt);
   const goals = unmet.reduce((before, next) => t('{before}; {next}', { before, next }));
   return t('Not reached: {goals}.', { goals });
 }

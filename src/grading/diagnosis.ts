@@ -2,21 +2,21 @@
 // make no grading decisions.
 
 import type { Scene } from '../scenes/scene-format.ts';
-import type { Text } from '../language/authored.ts';
+import type { LocalizedText } from '../language/authored.ts';
 import type { PuzzleVerdict } from '../puzzles/judge-puzzle.ts';
 import type { Puzzle } from '../puzzles/puzzle.ts';
 import { keyOf, type Task } from './assignment.ts';
 import type { AskingExperiment } from './experiment-task.ts';
 import type { ExperimentVerdict } from './experiment-work.ts';
-import type { Unread } from './files/unread.ts';
-import type { Grade, Result } from './grade.ts';
+import type { ReadFailure } from './files/read-failure.ts';
+import type { Grade, GradeResult } from './grade.ts';
 import type { AnswerKey } from './lesson-revision.ts';
 import { HALVES, halvesSolved } from './puzzle-work.ts';
 import type { ExperimentWork, LessonWork, PuzzleWork } from './work.ts';
 
 /** A run that was checked against its challenge. */
 export interface RunDiagnosis extends Omit<Grade, 'result'> {
-  readonly kind: Result;
+  readonly kind: GradeResult;
   /** The challenge revision used for grading, with the student's seed. */
   readonly scene: Scene;
   readonly isRetired: boolean;
@@ -28,7 +28,7 @@ export interface RuleJudgment {
   /** `mistake` means that the text is not a valid rule. */
   readonly verdict: 'right' | 'unsafe' | 'stuck' | 'differs' | 'mistake';
   /** The referee's explanation, both in the grader's language and in English for saved tables. */
-  readonly note: Text;
+  readonly note: LocalizedText;
 }
 
 interface RuleDiagnosis extends RuleJudgment {
@@ -71,8 +71,8 @@ export interface OtherSeed {
 }
 
 /** The reason that a submission has no work to grade. */
-export type Problem =
-  | Unread
+export type SubmissionProblem =
+  | ReadFailure
   | { readonly kind: 'other-assignment'; readonly assignment: string }
   | { readonly kind: 'other-revision'; readonly revision: number }
   | {
@@ -89,16 +89,16 @@ export type Diagnosis =
   | ExperimentDiagnosis
   | PuzzleDiagnosis
   | OtherSeed
-  | Problem
+  | SubmissionProblem
   /** The hand-in has the name of `author` on it, spelled as `signature`. */
   | { readonly kind: 'copied'; readonly author: string; readonly signature: string }
   | { readonly kind: 'crashed' };
 
 /** A submission that has been graded on the assumption that its sender is the author. */
-export interface Marks {
+export interface GradedWork {
   /** The name on the hand-in; empty if there is none. */
   readonly by: string;
-  readonly problem: Problem | null;
+  readonly problem: SubmissionProblem | null;
   /** The `keyOf` key of the task that an unreadable submission was meant for, if known. */
   readonly meantFor: string | null;
   /** The diagnosis of each attempted task, keyed by `keyOf`. */
@@ -114,7 +114,7 @@ export interface Authorship {
 
 /** Returns null if the hand-in has nothing for this task. */
 export function diagnose(
-  { by, problem, meantFor, marks }: Marks,
+  { by, problem, meantFor, marks }: GradedWork,
   task: Task,
   { author, ownerOfSeed }: Authorship,
 ): Diagnosis | null {
@@ -126,9 +126,9 @@ export function diagnose(
 }
 
 /** The gradebook's coarse result. */
-export type State = 'solved' | 'attempted' | 'copied' | 'edited' | 'unreadable';
+export type GradeStatus = 'solved' | 'attempted' | 'copied' | 'edited' | 'unreadable';
 
-export function stateOf(diagnosis: Diagnosis): State {
+export function gradeStatusOf(diagnosis: Diagnosis): GradeStatus {
   switch (diagnosis.kind) {
     case 'solved':
       return 'solved';
@@ -166,7 +166,7 @@ export function stateOf(diagnosis: Diagnosis): State {
 export function creditOf(diagnosis: Diagnosis): number {
   if (diagnosis.kind === 'lesson') return diagnosis.credited / diagnosis.questions;
   if (diagnosis.kind === 'puzzle') return halvesSolved(diagnosis) / HALVES;
-  return Number(stateOf(diagnosis) === 'solved');
+  return Number(gradeStatusOf(diagnosis) === 'solved');
 }
 
 export const isRun = (diagnosis: Diagnosis | undefined): diagnosis is RunDiagnosis =>

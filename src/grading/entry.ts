@@ -5,10 +5,10 @@ import { digestOf } from '../base/hash.ts';
 import { t } from '../language/translate.ts';
 import { ASSIGNMENT_MARK, isAssignmentText } from './assignment-link.ts';
 import { revisionNumber, revisionsOf, type Assignment, type Library } from './assignment.ts';
-import type { Marks, Problem } from './diagnosis.ts';
-import type { Owner, Submission } from './files/collect.ts';
-import { unread, type Reading } from './files/unread.ts';
-import { damagedFile, fieldsOf, readHandIn } from './hand-in.ts';
+import type { GradedWork, SubmissionProblem } from './diagnosis.ts';
+import type { Submitter, Submission } from './files/collect.ts';
+import { readFailure, type SubmissionRead } from './files/read-failure.ts';
+import { damagedFile, parseQuery, readHandIn } from './hand-in.ts';
 import { nameKey } from './names.ts';
 import {
   readWork,
@@ -17,20 +17,20 @@ import {
   WORK_MARK,
   workOfHandIn,
   writeWork,
-  type Work,
+  type StudentWork,
 } from './work.ts';
 
-export interface Entry extends Omit<Submission, 'payload'>, Marks {
+export interface GradeEntry extends Omit<Submission, 'payload'>, GradedWork {
   /** The sender according to a platform, a form, an email, or a link whose name differs from the one in the work. */
-  readonly owner: Owner | null;
+  readonly owner: Submitter | null;
   /** The person named by an edited `?by=`. This determines whether an email's sender merely forwarded the link. */
-  readonly relabeledBy?: Owner | null;
+  readonly relabeledBy?: Submitter | null;
   /** The email's sender, if they merely forwarded the work. */
-  readonly forwarder?: Owner;
+  readonly forwarder?: Submitter;
   /** Identifies the work, whether it came as a file or as a link. Empty if there is no work. */
   readonly fingerprint: string;
   /** Null if the submission has a problem, or if the work was discarded to save memory. */
-  readonly work: Work | null;
+  readonly work: StudentWork | null;
   /** The assignment revision that the work was made with. Absent if the submission has a problem. */
   readonly gradedBy?: Assignment;
 }
@@ -42,7 +42,7 @@ interface Course {
   readonly library: Library;
 }
 
-type Found = { readonly work: Work; readonly gradedBy: Assignment } | Problem;
+type ParsedWork = { readonly work: StudentWork; readonly gradedBy: Assignment } | SubmissionProblem;
 
 /** The hand-in of a single challenge names no revision, so it belongs to the first one if that is known. */
 const forSingleRuns = ({ assignment, revisions }: Course): Assignment =>
@@ -51,7 +51,7 @@ const forSingleRuns = ({ assignment, revisions }: Course): Assignment =>
 export const isSceneText = (text: string): boolean => /^script ?:|"script" ?:/im.test(text);
 
 /** Creates an entry that has not been graded yet. */
-export function entryOf({ payload, ...origin }: Submission, course: Course): Entry {
+export function entryOf({ payload, ...origin }: Submission, course: Course): GradeEntry {
   const blank = {
     ...origin,
     by: '',
@@ -64,7 +64,7 @@ export function entryOf({ payload, ...origin }: Submission, course: Course): Ent
   if (payload.kind === 'none') return { ...blank, problem: payload.problem };
   const isLink = payload.kind === 'link';
   const found = isLink ? inLink(payload.link, course) : inFile(payload.text, course);
-  const fields = isLink ? fieldsOf(/^\?([^#]*)/.exec(payload.link)?.[1] ?? '') : {};
+  const fields = isLink ? parseQuery(/^\?([^#]*)/.exec(payload.link)?.[1] ?? '') : {};
   const label = tidyName(fields['by'] ?? '');
   if ('work' in found) {
     const { work, gradedBy } = found;
@@ -80,19 +80,19 @@ export function entryOf({ payload, ...origin }: Submission, course: Course): Ent
 }
 
 /** Loom writes the same name into the query and into the work, so an edited query names the link's sender. */
-const ownerOfLabel = (name: string, { by }: Work): Owner | null =>
+const ownerOfLabel = (name: string, { by }: StudentWork): Submitter | null =>
   name === '' || nameKey(name) === nameKey(by) ? null : { name, email: '', id: '', saidBy: 'link' };
 
-const assignmentItself = (): Problem =>
-  unread('assignment', () =>
+const assignmentItself = (): SubmissionProblem =>
+  readFailure('assignment', () =>
     t('This is an assignment, not a hand-in. Ask the student to press “Save a file to hand in”.'),
   );
 
-function inLink(link: string, course: Course): Found {
+function inLink(link: string, course: Course): ParsedWork {
   if (link.includes(ASSIGNMENT_MARK)) return assignmentItself();
   // Only the link for a whole assignment has nothing but a name before its `#`.
   if (/^\?by=[^&#]*$/.test(link))
-    return unread('cut', () =>
+    return readFailure('cut', () =>
       t('The end of this link is missing. Ask for the hand-in as a file.'),
     );
   const at = link.indexOf(WORK_MARK);
@@ -101,15 +101,20 @@ function inLink(link: string, course: Course): Found {
     : ifAssigned(readWorkBody(link.slice(at + WORK_MARK.length)), course);
 }
 
-function inFile(text: string, course: Course): Found {
+function inFile(text: string, course: Course): ParsedWork {
   if (isAssignmentText(text)) return assignmentItself();
   if (text.includes('"loom-work/')) return ifAssigned(readWorkFile(text), course);
   return isSceneText(text)
-    ? unread('nothing', () => t('This is the file of a lesson or a challenge, and has no run.'))
+    ? readFailure('nothing', () =>
+        t('This is the file of a lesson or a challenge, and has no run.'),
+      )
     : runIn(text, course);
 }
 
-function ifAssigned(read: Reading<{ readonly work: Work }>, course: Course): Found {
+function ifAssigned(
+  read: SubmissionRead<{ readonly work: StudentWork }>,
+  course: Course,
+): ParsedWork {
   if (!read.ok) return read;
   const { work } = read;
   if (work.assignment !== course.assignment.id)
@@ -119,7 +124,7 @@ function ifAssigned(read: Reading<{ readonly work: Work }>, course: Course): Fou
   return gradedBy === undefined ? { kind: 'other-revision', revision } : { work, gradedBy };
 }
 
-function readWorkFile(text: string): Reading<{ readonly work: Work }> {
+function readWorkFile(text: string): SubmissionRead<{ readonly work: StudentWork }> {
   try {
     return readWork(JSON.parse(text));
   } catch {
@@ -128,7 +133,7 @@ function readWorkFile(text: string): Reading<{ readonly work: Work }> {
 }
 
 /** The hand-in of a single challenge counts for that task. A plain recording is tried on those with its seed. */
-function runIn(text: string, course: Course): Found {
+function runIn(text: string, course: Course): ParsedWork {
   const read = readHandIn(text);
   if (!read.ok) return read;
   const { challenge, hints, moment } = read.handIn;

@@ -1,12 +1,12 @@
 // Reads an experiment as an assignment task, and creates the students' copy of it.
 
-import { fieldsOf, readExperiment, reworded } from '../experiments/experiment-file.ts';
+import { experimentFieldsOf, readExperiment, reworded } from '../experiments/experiment-file.ts';
 import { readExperimentText } from '../experiments/experiment-text.ts';
-import type { Ask, Experiment } from '../experiments/experiment.ts';
+import type { ExperimentQuestion, Experiment } from '../experiments/experiment.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
 
-export type AskingExperiment = Experiment & { readonly ask: Ask };
+export type AskingExperiment = Experiment & { readonly ask: ExperimentQuestion };
 
 export interface ExperimentTask {
   readonly kind: 'experiment';
@@ -45,7 +45,7 @@ export function experimentTask(experiment: Experiment, isOwn: boolean): TaskRead
 }
 
 /** `given` is a file's text or its parsed contents. */
-export function readOwnExperiment(given: unknown): TaskRead {
+export function readCustomExperiment(given: unknown): TaskRead {
   const read = typeof given === 'string' ? readExperimentText(given) : readExperiment(given);
   return read.ok ? experimentTask(read.experiment, true) : read;
 }
@@ -62,7 +62,7 @@ export function experimentForStudents(task: ExperimentTask, keepsAnswer: boolean
   if (task.answers === 'shown') return task;
   const { experiment } = task;
   const { conclusion: _conclusion, note: _note, ...fields } = experiment.file;
-  const { ask } = fieldsOf(experiment.file);
+  const { ask } = experimentFieldsOf(experiment.file);
   const file = { ...fields, ask: keepsAnswer ? ask : { ...ask, answer: null } };
   return { ...task, experiment: reworded({ file }) as AskingExperiment };
 }

@@ -1,13 +1,13 @@
 // Grades and formats a student's guess and answer in an experiment. The guess is required, but only the answer can be
 // right or wrong.
 
-import type { Guess } from '../experiments/experiment.ts';
+import type { CurveGuess } from '../experiments/experiment.ts';
 import { labeledWords, measureWords } from '../experiments/value-words.ts';
 import { reworded } from '../experiments/experiment-file.ts';
 import { t } from '../language/translate.ts';
 import { withPlainSpaces } from '../scenes/yaml-text.ts';
 import type { AskingExperiment } from './experiment-task.ts';
-import type { Standing } from './sheet.ts';
+import type { TaskProgress } from './score-sheet.ts';
 import type { ExperimentWork, TaskWork } from './work.ts';
 
 export type ExperimentVerdict = 'right' | 'wrong' | 'unanswered' | 'no-guess';
@@ -23,7 +23,7 @@ export function verdictOn(
 }
 
 /** A page that does not have the answer counts any answer as done. */
-export function standingOn(experiment: AskingExperiment, work: ExperimentWork): Standing {
+export function progressOn(experiment: AskingExperiment, work: ExperimentWork): TaskProgress {
   const verdict = verdictOn(experiment, work);
   return [
     Number(verdict === 'right' || (verdict === 'wrong' && experiment.ask.answer === null)),
@@ -31,13 +31,13 @@ export function standingOn(experiment: AskingExperiment, work: ExperimentWork): 
   ];
 }
 
-export interface Given {
-  readonly guess: Guess | null;
+export interface GuessAnswer {
+  readonly guess: CurveGuess | null;
   readonly answer: string | null;
 }
 
 /** The teacher may have edited the experiment. A response that no longer fits becomes null, so the student can redo it. */
-export function givenIn({ x, ask }: AskingExperiment, work: TaskWork | undefined): Given {
+export function responseIn({ x, ask }: AskingExperiment, work: TaskWork | undefined): GuessAnswer {
   if (work?.kind !== 'experiment') return { guess: null, answer: null };
   return {
     guess: work.guess.length === x.values.length ? work.guess : null,
@@ -46,17 +46,17 @@ export function givenIn({ x, ask }: AskingExperiment, work: TaskWork | undefined
 }
 
 /** Only the first guess and the first answer count, so saved ones take precedence. */
-export function withGiven(
+export function withResponse(
   experiment: AskingExperiment,
-  kept: TaskWork | undefined,
-  { guess = null, answer = null }: Partial<Given>,
+  saved: TaskWork | undefined,
+  { guess = null, answer = null }: Partial<GuessAnswer>,
 ): ExperimentWork {
-  const first = givenIn(experiment, kept);
+  const first = responseIn(experiment, saved);
   return { kind: 'experiment', guess: first.guess ?? guess ?? [], answer: first.answer ?? answer };
 }
 
 /** Formats a guess, as in `Replicas = 1: 80%; Replicas = 2: 85%`. Labels are omitted if it was made for a different axis. */
-export function guessWords(experiment: AskingExperiment, guess: Guess): string {
+export function guessWords(experiment: AskingExperiment, guess: CurveGuess): string {
   const { x, measures } = reworded(experiment);
   const parts = guess.map((number, column) => {
     const value = number === null ? '?' : measureWords(measures[0], number);

@@ -5,22 +5,22 @@ import { beforeAll, expect, test } from 'vitest';
 import { LIBRARY } from '../lessons/library.ts';
 import { assignmentWith } from '../testing/fixtures/class.ts';
 import { entriesOf } from '../testing/fixtures/graded.ts';
-import type { Entry } from './entry.ts';
+import type { GradeEntry } from './entry.ts';
 import { readTable, writeRaw } from './files/table.ts';
 import { gradeColumns, likelyColumn, numberIn } from './grade-columns.ts';
 import { gradebookOf } from './gradebook.ts';
-import { judgesOf } from './judges.ts';
-import { Marker } from './marks.ts';
-import { returnedTable } from './returned-table.ts';
+import { judgesOf } from './task-judges.ts';
+import { WorkGrader } from './work-grader.ts';
+import { exportGrades } from './grade-export.ts';
 import { rosterTable } from './roster.ts';
 import { writeWork } from './work.ts';
 
 const week = assignmentWith([{ rule: 'vote' }, { rule: 1 }]);
-let entries: readonly Entry[] = [];
+let entries: readonly GradeEntry[] = [];
 
 // Bo Kim and 王芳 earn half of the points, and Cy Wu earns none.
 beforeAll(async () => {
-  const marker = new Marker(week, LIBRARY, {
+  const marker = new WorkGrader(week, LIBRARY, {
     ...judgesOf(''),
     rule: async () => ({ verdict: 'right', note: '' }),
   });
@@ -45,7 +45,7 @@ function outcomeOf(rows: Cells): string {
   if (column === null) return 'asks';
   const book = gradebookOf(week, entries, table.students);
   const maximum = numberIn(column.maximum || '2');
-  const after = cellsOf(returnedTable(book, table, column, { maximum, replaces: false }).csv);
+  const after = cellsOf(exportGrades(book, table, column, { maximum, replaces: false }).csv);
   const at = after[table.header.number - 1]?.indexOf(column.heading) ?? -1;
   expect(after.map((cells) => cells.toSpliced(at, 1))).toEqual(
     column.kind === 'new' ? rows : rows.map((cells) => cells.toSpliced(at, 1)),
@@ -229,7 +229,7 @@ function notesFor(text: string) {
   const table = rosterTable(text)!;
   const column = likelyColumn(table, gradeColumns(table, 'Lab 3'))!;
   const book = gradebookOf(week, entries, table.students);
-  return returnedTable(book, table, column, { maximum: 10, replaces: true }).notes.join('\n');
+  return exportGrades(book, table, column, { maximum: 10, replaces: true }).notes.join('\n');
 }
 
 test('every replaced grade of a repeated student is listed', () => {

@@ -2,13 +2,13 @@
 
 import { filledCells } from './files/cells.ts';
 import { IDENTIFYING } from './files/columns.ts';
-import type { Row } from './files/table.ts';
+import type { SheetRow } from './files/table.ts';
 import {
   hasPhrase,
   isMaximumOf,
   isInPoints,
   readGradeHeading,
-  type Subject,
+  type HeadingSubject,
 } from './grade-headings.ts';
 import type { RosterTable } from './roster.ts';
 
@@ -20,11 +20,11 @@ export interface GradeColumn {
   readonly maximum: string;
   /** An `own` column has the assignment's title or is a worksheet's grade. A `scale` column takes words instead of points. */
   readonly kind: 'own' | 'scale' | 'empty' | 'filled' | 'new';
-  readonly subject: Subject;
+  readonly subject: HeadingSubject;
   /** Whether the table itself says that the column is for grades. */
   readonly isForGrades: boolean;
   /** The students' rows that are about this assignment. */
-  readonly rows: readonly Row[];
+  readonly rows: readonly SheetRow[];
 }
 
 /** Treats the last period or comma as the decimal separator, as Canvas does. Returns NaN for anything but a number. */
@@ -39,13 +39,14 @@ export const isUngraded = (cell = ''): boolean =>
 const POINTS = /^-?\d{1,4}(?:[.,]\d+)*$/;
 
 /** The reason that a column cannot hold grades. */
-export type Unfit = 'person' | 'total' | 'text' | 'worksheet';
+export type UnfitReason = 'person' | 'total' | 'text' | 'worksheet';
 
 /** Some tables have a row for each student and assignment. In any other, all rows count. */
-function rowsAbout({ students, meanings }: RosterTable, title: string): Row[] {
+function rowsAbout({ students, meanings }: RosterTable, title: string): SheetRow[] {
   const all = students.flatMap(({ rows = [] }) => rows);
   const titles = meanings.flatMap((meaning, at) => {
-    const differ = (rows: readonly Row[] = []): boolean => new Set(filledCells(rows, at)).size > 1;
+    const differ = (rows: readonly SheetRow[] = []): boolean =>
+      new Set(filledCells(rows, at)).size > 1;
     return meaning === 'assignment' && students.some(({ rows }) => differ(rows)) ? [at] : [];
   });
   const isTitle = (cell = ''): boolean => readGradeHeading(cell, title).subject === 'title';
@@ -59,7 +60,7 @@ const limitsOf = ({ meanings }: RosterTable): number[] =>
   meanings.flatMap((meaning, at) => (meaning === 'maximum' || meaning === 'scale' ? [at] : []));
 
 /** The maximum that another column states for this one, or else for the whole worksheet. All rows that state one must agree. */
-function maximumInCells(table: RosterTable, heading: string, rows: readonly Row[]): string {
+function maximumInCells(table: RosterTable, heading: string, rows: readonly SheetRow[]): string {
   const paired = table.headings.flatMap((other, at) => (isMaximumOf(other, heading) ? [at] : []));
   const stated = (paired.length > 0 ? paired : limitsOf(table))
     .flatMap((at) => filledCells(rows, at))
@@ -69,7 +70,7 @@ function maximumInCells(table: RosterTable, heading: string, rows: readonly Row[
 }
 
 /** In French, a grade is a `Note`. Only a `Note maximale` column distinguishes it from the English word. */
-function isWorksheetGrade(table: RosterTable, heading: string, subject: Subject): boolean {
+function isWorksheetGrade(table: RosterTable, heading: string, subject: HeadingSubject): boolean {
   const isNamedBy = (at: number): boolean =>
     table.meanings[at] === 'scale'
       ? /^not[ae]$/i.test(heading)
@@ -81,8 +82,8 @@ function columnAt(
   table: RosterTable,
   title: string,
   at: number,
-  rows: readonly Row[],
-): GradeColumn | Unfit {
+  rows: readonly SheetRow[],
+): GradeColumn | UnfitReason {
   const { headings, meanings, names, pointsRow } = table;
   const heading = headings[at] ?? '';
   if (names.includes(at) || IDENTIFYING.some((each) => each === meanings[at])) return 'person';
@@ -110,14 +111,14 @@ function columnAt(
 const isOwn = ({ kind }: GradeColumn): boolean => kind === 'own' || kind === 'scale';
 
 /** A worksheet's importer reads only its grade, so no other column can be chosen. Any table may have points. */
-const isOnlyChoice = (table: RosterTable, column: GradeColumn | Unfit): boolean =>
+const isOnlyChoice = (table: RosterTable, column: GradeColumn | UnfitReason): boolean =>
   typeof column !== 'string' &&
   isOwn(column) &&
   column.subject === 'grade' &&
   limitsOf(table).some((at) => !isInPoints(table.headings[at] ?? ''));
 
 /** Returns, for each column, either its description or the reason that it cannot hold grades. */
-export function judgedColumns(table: RosterTable, title: string): (GradeColumn | Unfit)[] {
+export function classifyColumns(table: RosterTable, title: string): (GradeColumn | UnfitReason)[] {
   const rows = rowsAbout(table, title);
   const all = table.headings.map((_, at) => columnAt(table, title, at, rows));
   const isWorksheet = all.some((each) => isOnlyChoice(table, each));
@@ -127,7 +128,7 @@ export function judgedColumns(table: RosterTable, title: string): (GradeColumn |
 }
 
 export function gradeColumns(table: RosterTable, title: string): GradeColumn[] {
-  const columns = judgedColumns(table, title).filter((column) => typeof column !== 'string');
+  const columns = classifyColumns(table, title).filter((column) => typeof column !== 'string');
   // A platform would take a second column with this title for the same assignment.
   if (columns.some((each) => each.subject === 'title' || isOnlyChoice(table, each))) return columns;
   const added: GradeColumn = {

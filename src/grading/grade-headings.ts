@@ -56,7 +56,7 @@ export const isMaximumOf = (heading: string, other: string): boolean =>
   meaningOf(wordsAround(heading, other)?.join(' ') ?? '') === 'maximum';
 
 /** The topic of a heading. The examples assume that the assignment's title is `Lab 3`. */
-export type Subject =
+export type HeadingSubject =
   | 'title' // `Lab 3 Points (101)`
   | 'longerTitle' // `Lab 3 (retake)`
   | 'otherNumber' // `Lab 4`
@@ -67,7 +67,7 @@ export type Subject =
   | 'unknown';
 
 export interface GradeHeading {
-  readonly subject: Subject;
+  readonly subject: HeadingSubject;
   /** The maximum as written in the heading, or empty if there is none. */
   readonly maximum: string;
   /** Whether the heading has an activity type, a title and a display format, as in `Quiz: Lab 3 (Real)`. */
@@ -104,7 +104,7 @@ function isTitled(text: string, title: string): boolean {
   return rest !== null && areGradeWords(rest);
 }
 
-function subjectOf(forms: readonly string[], title: string): Subject {
+function subjectOf(forms: readonly string[], title: string): HeadingSubject {
   if (forms.some((form) => isTitled(form, title))) return 'title';
   const text = forms.at(-1) ?? '';
   if (COMMENT.test(text) && !COMMENT.test(title)) return 'comment';

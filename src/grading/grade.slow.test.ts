@@ -10,10 +10,10 @@ import { assignmentOfChallenges } from './assignment.ts';
 import { revisionOf } from './challenge-revision.ts';
 import { goalWords, ruleOffWords } from './diagnosis-words.ts';
 import { isRun } from './diagnosis.ts';
-import { gradebookOf, type Outcome } from './gradebook.ts';
+import { gradebookOf, type SubmissionResult } from './gradebook.ts';
 import { equalRuns, listCsv, listedName, listedNote } from './hand-in-list.ts';
 import { handInQuery, writeHandIn, type HandIn } from './hand-in.ts';
-import { writeLink, type Moment } from '../lab/recording/moment-link.ts';
+import { writeLink, type LinkedMoment } from '../lab/recording/moment-link.ts';
 import { playScene, type PlayOptions } from '../scenes/play-scene.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 import { LIBRARY } from '../lessons/library.ts';
@@ -24,13 +24,13 @@ const BUILD = __BUILD_ID__;
 const scene = sceneOf(twoLeaders);
 
 /** Runs these lines as a learner, and returns what the page would hand in. */
-async function runOf(lines: readonly string[], options?: PlayOptions): Promise<Moment> {
+async function runOf(lines: readonly string[], options?: PlayOptions): Promise<LinkedMoment> {
   const { lab } = await playScene(scene, options);
   for (const line of lines) expect(await lab.run(line)).toMatchObject({ ok: true });
   return { recording: lab.conductor.recording(), hash: lab.hash(), build: BUILD };
 }
 
-const handIn = (by: string, moment: Moment, more: Partial<HandIn> = {}): HandIn => ({
+const handIn = (by: string, moment: LinkedMoment, more: Partial<HandIn> = {}): HandIn => ({
   challenge: 'two-leaders',
   by,
   hints: 1,
@@ -44,7 +44,7 @@ const addressOf = (from: HandIn): string => {
 };
 const marker = markerOf(challengesNamed('two-leaders'));
 
-function shown(outcome: Outcome) {
+function shown(outcome: SubmissionResult) {
   const { diagnosis, task } = outcome;
   const run = isRun(diagnosis) ? diagnosis : null;
   return {
@@ -65,8 +65,8 @@ const gradeText = async (text: string, name = 'a file', by = marker) =>
 
 const SOLUTION = [...(twoLeaders.challenge?.solution?.[0] ?? []), 'wait 5s'];
 
-let solved: Moment;
-let idle: Moment;
+let solved: LinkedMoment;
+let idle: LinkedMoment;
 
 beforeAll(async () => {
   solved = await runOf(SOLUTION);
@@ -111,7 +111,7 @@ test('what was not reached is named', async () => {
 
 test('a result cannot be edited', async () => {
   const { recording } = solved;
-  const grades = async (moment: Moment, more: Partial<HandIn> = {}) =>
+  const grades = async (moment: LinkedMoment, more: Partial<HandIn> = {}) =>
     (await gradeText(addressOf(handIn('Eve', moment, more))))[0]?.result;
   // Put the hash of a solved run on a run in which nothing was done.
   expect(await grades({ ...idle, hash: solved.hash })).toBe('edited');
@@ -130,7 +130,8 @@ test('a result cannot be edited', async () => {
 });
 
 test('an edited run is found whichever release made it; a build from before editions gets the benefit of the doubt', async () => {
-  const resultOf = async (moment: Moment) => (await gradeText(addressOf(handIn('Ann', moment))))[0];
+  const resultOf = async (moment: LinkedMoment) =>
+    (await gradeText(addressOf(handIn('Ann', moment))))[0];
   const other = { ...solved, build: 'older' };
   const forged = { ...other, hash: '0'.repeat(16) };
   expect(await resultOf(other)).toMatchObject({ result: 'solved' });
@@ -147,7 +148,7 @@ test('a changed challenge grades each run by the revision that it was made with'
   const challenge = { ...must(scene.challenge, 'a challenge'), allow: ['put'] };
   const stricter = { ...scene, challenge };
   const reseeded = { ...scene, seed: scene.seed + 1 };
-  const gradeOf = async (present: Scene, moment: Moment, revision: string | null) => {
+  const gradeOf = async (present: Scene, moment: LinkedMoment, revision: string | null) => {
     const text = addressOf(handIn('Ann', moment, { revision }));
     const assignment = assignmentOfChallenges([{ scene: present, isOwn: false }]);
     const library = { ...LIBRARY, revisions: () => [scene, present] };

@@ -3,19 +3,19 @@
 
 import { must } from '../base/assert.ts';
 import { digestOf } from '../base/hash.ts';
-import { Lab } from '../lab/lab.ts';
+import { ClusterLab } from '../lab/lab.ts';
 import { divergenceOf } from '../lab/recording/divergence.ts';
-import type { Moment } from '../lab/recording/moment-link.ts';
+import type { LinkedMoment } from '../lab/recording/moment-link.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
-import type { Attempt } from '../scenes/attempt.ts';
+import type { ChallengeAttempt } from '../scenes/attempt.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { refereeIn } from '../scenes/referee.ts';
 import type { Scene } from '../scenes/scene-format.ts';
-import { rebase, type Fitted } from '../sim/rebase.ts';
+import { rebase, type RebaseCheck } from '../sim/rebase.ts';
 import type { Recording } from '../sim/recording.ts';
 import { FIRST_EDITION } from '../tikv/editions.ts';
 
-export type Result =
+export type GradeResult =
   | 'solved'
   | 'not-solved'
   /** A build from before editions made it, and this one replays it differently. That is nobody's failure. */
@@ -27,27 +27,27 @@ export type Result =
   | 'too-long';
 
 export interface Grade {
-  readonly result: Result;
+  readonly result: GradeResult;
   /** The referee's record of the attempt, or null if the run was not replayed to its end. */
-  readonly attempt: Attempt | null;
+  readonly attempt: ChallengeAttempt | null;
   /** A digest of the seed, actions and their times, for finding identical runs. Null if the student did nothing. */
   readonly run: string | null;
 }
 
 /** The maximum virtual time that a run may last after the challenge begins. */
-export const LONGEST = 1_800_000_000;
+export const RUN_DURATION_MAX = 1_800_000_000;
 
-interface Replayed extends Fitted {
-  readonly attempt: Attempt;
+interface Replayed extends RebaseCheck {
+  readonly attempt: ChallengeAttempt;
 }
 
 /** Called between steps of a replay, so that the caller can yield the thread. */
-export type Breathe = () => void | Promise<void>;
+export type YieldHook = () => void | Promise<void>;
 
 /** The build of the first release with hand-ins. It is edition 1, although its files do not say so. */
 const FIRST_RELEASE = '7ea694736c38cae6';
 
-const unjudged = (result: Result): Grade => ({ result, attempt: null, run: null });
+const unjudged = (result: GradeResult): Grade => ({ result, attempt: null, run: null });
 
 /** Grades runs of one challenge, one after the other. */
 export class Grader {
@@ -61,14 +61,15 @@ export class Grader {
     this.#build = build;
   }
 
-  async grade(moment: Moment, breathe: Breathe): Promise<Grade> {
+  async grade(moment: LinkedMoment, onYield: YieldHook): Promise<Grade> {
     const { recording, hash } = moment;
     const start = await this.#begin(recording.edition);
     const isEarly = this.#isEarly(moment);
     if (!beginsWith(recording, start)) return unjudged(isEarly ? 'other-version' : 'other-start');
-    if ((recording.end?.at ?? 0) > (start.end?.at ?? 0) + LONGEST) return unjudged('too-long');
+    if ((recording.end?.at ?? 0) > (start.end?.at ?? 0) + RUN_DURATION_MAX)
+      return unjudged('too-long');
     const diverged = isEarly ? 'other-version' : 'edited';
-    const replayed = await this.#replayed(recording, breathe).catch(() => null);
+    const replayed = await this.#replayed(recording, onYield).catch(() => null);
     if (replayed === null) return unjudged(diverged);
     const { attempt } = replayed;
     const own = recording.commands.slice(start.commands.length);
@@ -79,7 +80,7 @@ export class Grader {
   }
 
   /** Whether the run may come from a build that predates editions, whose journals are not guaranteed to replay. */
-  #isEarly({ recording, build }: Moment): boolean {
+  #isEarly({ recording, build }: LinkedMoment): boolean {
     return recording.edition === FIRST_EDITION && build !== FIRST_RELEASE && build !== this.#build;
   }
 
@@ -93,19 +94,19 @@ export class Grader {
   }
 
   /** Caches replays, so that identical runs are replayed only once. */
-  async #replayed(recording: Recording, breathe: Breathe): Promise<Replayed> {
+  async #replayed(recording: Recording, onYield: YieldHook): Promise<Replayed> {
     const key = canonicalJson(recording);
-    const known = this.#known.get(key) ?? (await this.#replay(recording, breathe));
+    const known = this.#known.get(key) ?? (await this.#replay(recording, onYield));
     this.#known.set(key, known);
     return known;
   }
 
-  async #replay(recording: Recording, breathe: Breathe): Promise<Replayed> {
-    const lab = new Lab({ loom: 'grade', build: this.#build });
+  async #replay(recording: Recording, onYield: YieldHook): Promise<Replayed> {
+    const lab = new ClusterLab({ loom: 'grade', build: this.#build });
     const referee = must(refereeIn(lab, this.#scene), 'a referee');
     const { hash, dropped, fits } = await rebase(recording, null, {
       onRecords: (records) => lab.take(records),
-      onProgress: breathe,
+      onProgress: onYield,
     });
     return { attempt: referee.attempt, hash, dropped, fits };
   }

@@ -8,19 +8,19 @@ import { QUIZ, quizWork } from '../testing/fixtures/quiz.ts';
 import type { LessonTask } from './assignment.ts';
 import { readTable } from './files/table.ts';
 import { scoreIn, sectionsOf } from './gradebook.ts';
-import { judgesOf } from './judges.ts';
-import { Marker, wordedQuestions } from './marks.ts';
+import { judgesOf } from './task-judges.ts';
+import { WorkGrader, wordedQuestions } from './work-grader.ts';
 import { questionWords } from './review-questions.ts';
 import { reviewOf } from './review.ts';
 import { gradebookCsv } from './tables.ts';
 import { tallyOf } from './tally.ts';
-import { writeWork, type Work } from './work.ts';
+import { writeWork, type StudentWork } from './work.ts';
 
 const week = assignmentWith([{ lesson: QUIZ }]);
 const marker = markerOf(week);
-const handIn = (by: string, given: string, more: Partial<Work> = {}): string =>
+const handIn = (by: string, given: string, more: Partial<StudentWork> = {}): string =>
   writeWork({ assignment: week.id, by, tasks: quizWork(given), ...more });
-const bookOf = (by: Marker, ...texts: string[]) =>
+const bookOf = (by: WorkGrader, ...texts: string[]) =>
   graded(by, Object.fromEntries(texts.map((text, i) => [`${i}.json`, text])));
 
 test.each([
@@ -42,7 +42,7 @@ test('a student’s best revision counts, and the newer one wins a tie', async (
     { revision: 2 },
   );
   const book = await bookOf(
-    new Marker(week, LIBRARY, judgesOf(''), [revised]),
+    new WorkGrader(week, LIBRARY, judgesOf(''), [revised]),
     handIn('Ann', 'bbba'),
     handIn('Ann', 'bbbb', { revision: 2 }),
     handIn('Bo', 'baaa'),

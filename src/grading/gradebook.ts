@@ -5,61 +5,61 @@ import { canonicalJson } from '../lab/recording/recording-format.ts';
 import { inEnglish, t } from '../language/translate.ts';
 import { must } from '../base/assert.ts';
 import { keyOf, revisionNumber, type Assignment, type Task } from './assignment.ts';
-import { Attribution, type Decisions, type Unknown } from './attribution.ts';
-import { LOOK_KINDS, type Concern, type LookKind } from './concern.ts';
+import { Attribution, type Decisions, type UnknownSender } from './attribution.ts';
+import { REVIEW_KINDS, type ReviewNote, type ReviewKind } from './review-notes.ts';
 import {
   creditOf,
   diagnose,
   goalsMet,
   isRun,
-  stateOf,
+  gradeStatusOf,
   type Authorship,
   type Diagnosis,
   type OtherSeed,
-  type Problem,
-  type State,
+  type SubmissionProblem,
+  type GradeStatus,
 } from './diagnosis.ts';
-import type { Entry } from './entry.ts';
+import type { GradeEntry } from './entry.ts';
 import { nameWords } from './files/people.ts';
-import { unread } from './files/unread.ts';
+import { readFailure } from './files/read-failure.ts';
 import { isFullName, nameKey, resembles, seedFor } from './names.ts';
-import { gatherRoster, isSummary, Roster, settleMail, type Student } from './roster.ts';
-import { percentOf } from './sheet.ts';
+import { gatherRoster, isSummary, Roster, resolveForwarders, type Student } from './roster.ts';
+import { percentOf } from './score-sheet.ts';
 
-export interface Cell {
+export interface GradeCell {
   readonly task: Task;
   /** The student's best hand-in for this task, or null if there is none. */
-  best: { readonly diagnosis: Diagnosis; readonly entry: Entry } | null;
+  best: { readonly diagnosis: Diagnosis; readonly entry: GradeEntry } | null;
   /** The first few other students with an identical run, and their total count. */
   same: { readonly names: readonly string[]; readonly count: number };
-  look: Look | null;
+  look: ReviewItem | null;
 }
 
-export interface Row {
+export interface GradeRow {
   readonly name: string;
   /** The assignment revision used to grade this student. The row has a cell for each of its tasks. */
   assignment: Assignment;
-  cells: readonly Cell[];
-  readonly entries: Entry[];
-  readonly concerns: Concern[];
+  cells: readonly GradeCell[];
+  readonly entries: GradeEntry[];
+  readonly concerns: ReviewNote[];
   /** Set if the name is not on the roster, or if students share it. */
-  readonly unknown: Unknown | null;
+  readonly unknown: UnknownSender | null;
 }
 
-export interface Look {
-  readonly kind: LookKind;
+export interface ReviewItem {
+  readonly kind: ReviewKind;
   /** Counted from 1. */
   number: number;
-  readonly concern: Concern;
-  readonly rows: readonly Row[];
+  readonly concern: ReviewNote;
+  readonly rows: readonly GradeRow[];
   /** The affected cells, starting with those of the first row. */
-  readonly cells: readonly Cell[];
+  readonly cells: readonly GradeCell[];
 }
 
 /** The result of one submission on one task, whether or not it is the student's best. */
-export interface Outcome {
-  readonly entry: Entry;
-  readonly row: Row;
+export interface SubmissionResult {
+  readonly entry: GradeEntry;
+  readonly row: GradeRow;
   /** Null if the submission does not say which task it was meant for. */
   readonly task: Task | null;
   readonly diagnosis: Diagnosis;
@@ -71,42 +71,43 @@ export interface Gradebook {
   /** The revisions that have hand-ins, newest first. Use `sectionsOf` to get rows that all have the same tasks. */
   readonly revisions: readonly Assignment[];
   readonly roster: Roster;
-  readonly rows: readonly Row[];
+  readonly rows: readonly GradeRow[];
   /** Hand-ins that the teacher still has to assign to a student. */
-  readonly waiting: readonly Row[];
-  readonly looks: readonly Look[];
+  readonly waiting: readonly GradeRow[];
+  readonly looks: readonly ReviewItem[];
   /** At least one result per submission, in order of arrival. */
-  readonly outcomes: readonly Outcome[];
+  readonly outcomes: readonly SubmissionResult[];
   /** The decision key for each hand-in that the teacher assigned to a student. */
-  readonly decidedBy: ReadonlyMap<Entry, string>;
+  readonly decidedBy: ReadonlyMap<GradeEntry, string>;
   /** Shortens a name to its first word if no other student shares that word. Students with the same name get a label. */
   readonly short: (student: string) => string;
 }
 
-export const stateIn = ({ best }: Cell): State | 'missing' =>
-  best === null ? 'missing' : stateOf(best.diagnosis);
+export const cellStatus = ({ best }: GradeCell): GradeStatus | 'missing' =>
+  best === null ? 'missing' : gradeStatusOf(best.diagnosis);
 
-export const creditIn = ({ best }: Cell): number => (best === null ? 0 : creditOf(best.diagnosis));
+export const creditIn = ({ best }: GradeCell): number =>
+  best === null ? 0 : creditOf(best.diagnosis);
 
-export const hasWorkIn = ({ entries }: Row): boolean =>
+export const hasWorkIn = ({ entries }: GradeRow): boolean =>
   entries.some(({ problem }) => problem === null);
 
-export const hasReadableWork = ({ cells }: Row): boolean =>
-  cells.some(({ best }) => best !== null && stateOf(best.diagnosis) !== 'unreadable');
+export const hasReadableWork = ({ cells }: GradeRow): boolean =>
+  cells.some(({ best }) => best !== null && gradeStatusOf(best.diagnosis) !== 'unreadable');
 
-export const solvedIn = ({ cells }: Row): number =>
-  cells.filter((cell) => stateIn(cell) === 'solved').length;
+export const solvedIn = ({ cells }: GradeRow): number =>
+  cells.filter((cell) => cellStatus(cell) === 'solved').length;
 
-export const scoreIn = ({ cells }: Pick<Row, 'cells'>): number =>
+export const scoreIn = ({ cells }: Pick<GradeRow, 'cells'>): number =>
   percentOf(cells.map((cell) => ({ task: cell.task, credit: creditIn(cell) })));
 
-const NOBODY: Cell['same'] = { names: [], count: 0 };
+const NOBODY: GradeCell['same'] = { names: [], count: 0 };
 
-const emptyCells = ({ tasks }: Assignment): Cell[] =>
+const emptyCells = ({ tasks }: Assignment): GradeCell[] =>
   tasks.map((task) => ({ task, best: null, same: NOBODY, look: null }));
 
 /** Lists the revisions that these entries were made with, newest first. */
-const revisionsIn = (entries: readonly Entry[]): Assignment[] =>
+const revisionsIn = (entries: readonly GradeEntry[]): Assignment[] =>
   [...new Set(entries.flatMap(({ gradedBy }) => gradedBy ?? []))].toSorted(
     (a, b) => revisionNumber(b) - revisionNumber(a),
   );
@@ -126,18 +127,18 @@ export function sectionsOf(book: Gradebook): Gradebook[] {
 
 export function gradebookOf(
   chosen: Assignment,
-  received: readonly Entry[],
+  received: readonly GradeEntry[],
   listed: readonly Student[],
   decisions: Decisions = new Map(),
 ): Gradebook {
   const summaries = listed.filter((row) => isSummary(row) && !hasHandedIn(row, received));
   const people = listed.filter((row) => !summaries.includes(row));
-  const entries = settleMail(received, people);
+  const entries = resolveForwarders(received, people);
   const roster = new Roster(people.length > 0 ? people : gatherRoster(entries));
   const attribution = new Attribution(entries, roster, decisions);
   const revisions = revisionsIn(entries);
   const [assignment = chosen] = revisions;
-  const newRow = (name: string, unknown: Row['unknown']): Row => ({
+  const newRow = (name: string, unknown: GradeRow['unknown']): GradeRow => ({
     name,
     assignment,
     cells: emptyCells(assignment),
@@ -146,7 +147,7 @@ export function gradebookOf(
     unknown,
   });
   const rows = new Map([...roster.students.keys()].map((name) => [name, newRow(name, null)]));
-  const waiting = new Map<string, Row>();
+  const waiting = new Map<string, GradeRow>();
   for (const entry of entries) {
     const whose = attribution.of(entry);
     if (typeof whose === 'string') {
@@ -175,17 +176,20 @@ export function gradebookOf(
   };
 }
 
-const hasHandedIn = ({ name }: Student, entries: readonly Entry[]): boolean =>
+const hasHandedIn = ({ name }: Student, entries: readonly GradeEntry[]): boolean =>
   entries.some(({ owner, by }) => by !== '' && nameKey(owner?.name || by) === nameKey(name));
 
 /** A hand-in whose name points to no student may be from anybody who has handed in no work. */
-function mayBeFrom({ name, entries }: Row, { namesakes, suggestion, isStray }: Unknown): boolean {
+function mayBeFrom(
+  { name, entries }: GradeRow,
+  { namesakes, suggestion, isStray }: UnknownSender,
+): boolean {
   if (namesakes.length > 0) return namesakes.includes(name);
   if (suggestion !== null) return suggestion === name;
   return !isStray && entries.every(({ problem }) => problem !== null);
 }
 
-function noteWaiting(row: Row, waiting: Iterable<Row>): void {
+function noteWaiting(row: GradeRow, waiting: Iterable<GradeRow>): void {
   const entries = [...waiting]
     .filter(({ unknown }) => unknown !== null && mayBeFrom(row, unknown))
     .flatMap((each) => each.entries);
@@ -194,20 +198,26 @@ function noteWaiting(row: Row, waiting: Iterable<Row>): void {
   row.concerns.push({ kind: 'waiting', locations, count: entries.length });
 }
 
-const WORST_FIRST: readonly State[] = ['unreadable', 'edited', 'copied', 'attempted', 'solved'];
+const WORST_FIRST: readonly GradeStatus[] = [
+  'unreadable',
+  'edited',
+  'copied',
+  'attempted',
+  'solved',
+];
 
-const worth = (diagnosis: Diagnosis): number =>
-  100 * WORST_FIRST.indexOf(stateOf(diagnosis)) +
+const rankOf = (diagnosis: Diagnosis): number =>
+  100 * WORST_FIRST.indexOf(gradeStatusOf(diagnosis)) +
   creditOf(diagnosis) +
   Number(diagnosis.kind === 'experiment' && diagnosis.answer !== null) +
   (isRun(diagnosis) ? goalsMet(diagnosis).filter(Boolean).length : 0);
 
-function offer(cell: Cell, diagnosis: Diagnosis, entry: Entry): void {
-  if (cell.best === null || worth(diagnosis) > worth(cell.best.diagnosis))
+function keepIfBetter(cell: GradeCell, diagnosis: Diagnosis, entry: GradeEntry): void {
+  if (cell.best === null || rankOf(diagnosis) > rankOf(cell.best.diagnosis))
     cell.best = { diagnosis, entry };
 }
 
-const LOOK_ORDER: readonly LookKind[] = [
+const REVIEW_ORDER: readonly ReviewKind[] = [
   'same-run',
   'copied',
   'edited',
@@ -222,11 +232,11 @@ const LOOK_ORDER: readonly LookKind[] = [
 const NAMES_KEPT = 5;
 
 interface Diagnosed {
-  readonly cell: Cell;
+  readonly cell: GradeCell;
   readonly diagnosis: Diagnosis;
 }
 
-const cellsOf = (found: readonly Diagnosed[]): Cell[] => found.map(({ cell }) => cell);
+const cellsOf = (found: readonly Diagnosed[]): GradeCell[] => found.map(({ cell }) => cell);
 
 /** A rule's text, a lesson's answers, a guess with its answer, or an order with its fix; null for anything else. */
 function contentOf(diagnosis: Diagnosis | undefined): string | null {
@@ -237,8 +247,8 @@ function contentOf(diagnosis: Diagnosis | undefined): string | null {
 }
 
 /** A language-independent key for detecting duplicate notes. */
-const identityOf = (concern: Concern): string =>
-  JSON.stringify(concern, (field, value: unknown) => {
+const identityOf = (note: ReviewNote): string =>
+  JSON.stringify(note, (field, value: unknown) => {
     // A scene, an experiment or a puzzle is large, and its task's id already names it.
     if (field === 'scene' || field === 'experiment' || field === 'puzzle') return undefined;
     return typeof value === 'function' ? inEnglish(value as () => string) : value;
@@ -253,17 +263,17 @@ interface Class {
 
 class Checker {
   readonly short: (student: string) => string;
-  readonly outcomes = new Map<Entry, Outcome[]>();
+  readonly outcomes = new Map<GradeEntry, SubmissionResult[]>();
   readonly #revisions: readonly Assignment[];
   readonly #class: Class;
-  readonly #rows: readonly Row[];
-  readonly #rowNamed: ReadonlyMap<string, Row>;
-  readonly #looks: Look[] = [];
+  readonly #rows: readonly GradeRow[];
+  readonly #rowNamed: ReadonlyMap<string, GradeRow>;
+  readonly #looks: ReviewItem[] = [];
   readonly #raised = new Set<string>();
-  readonly #runs = new Map<string, Map<Row, Cell>>();
+  readonly #runs = new Map<string, Map<GradeRow, GradeCell>>();
   #seeds: Map<string, string> | null = null;
 
-  constructor(revisions: readonly Assignment[], students: Class, rows: readonly Row[]) {
+  constructor(revisions: readonly Assignment[], students: Class, rows: readonly GradeRow[]) {
     this.#revisions = revisions;
     this.#class = students;
     this.#rows = rows;
@@ -280,7 +290,7 @@ class Checker {
         : students.roster.labelOf(name);
   }
 
-  fill(row: Row): void {
+  fill(row: GradeRow): void {
     const hasWork = hasWorkIn(row);
     const tried = revisionsIn(row.entries).map((assignment) => ({
       assignment,
@@ -301,29 +311,29 @@ class Checker {
     this.#keepBest(row, tried);
     for (const entry of row.entries) this.#noteForwarder(row, entry);
     if (row.unknown === null) return this.#questionSeveral(row);
-    const concern = waitingConcern(row, row.unknown);
-    row.concerns.push(concern);
-    this.#looks.push({ kind: 'unknown', number: 0, concern, rows: [row], cells: [] });
+    const note = waitingNote(row, row.unknown);
+    row.concerns.push(note);
+    this.#looks.push({ kind: 'unknown', number: 0, concern: note, rows: [row], cells: [] });
   }
 
   questionSummary(name: string): void {
-    const concern = { kind: 'summary', name } as const;
-    this.#looks.push({ kind: 'summary', number: 0, concern, rows: [], cells: [] });
+    const note = { kind: 'summary', name } as const;
+    this.#looks.push({ kind: 'summary', number: 0, concern: note, rows: [], cells: [] });
   }
 
-  finish(): Look[] {
+  finish(): ReviewItem[] {
     for (const group of this.#runs.values()) if (group.size > 1) this.#flagSame(group);
-    const looks = LOOK_ORDER.flatMap((kind) => this.#looks.filter((look) => look.kind === kind));
-    for (const [i, look] of looks.entries()) {
-      look.number = i + 1;
-      for (const cell of look.cells)
-        if (cell.same.count > 0 || stateIn(cell) === look.kind) cell.look ??= look;
+    const items = REVIEW_ORDER.flatMap((kind) => this.#looks.filter((item) => item.kind === kind));
+    for (const [i, item] of items.entries()) {
+      item.number = i + 1;
+      for (const cell of item.cells)
+        if (cell.same.count > 0 || cellStatus(cell) === item.kind) cell.look ??= item;
     }
-    return looks;
+    return items;
   }
 
   /** Revisions differ in tasks and points, so their work is never combined. On a tie, the newer revision wins. */
-  #keepBest(row: Row, tried: readonly Pick<Row, 'assignment' | 'cells'>[]): void {
+  #keepBest(row: GradeRow, tried: readonly Pick<GradeRow, 'assignment' | 'cells'>[]): void {
     const ranked = tried.toSorted((a, b) => scoreIn(b) - scoreIn(a));
     const [best = row] = ranked;
     row.assignment = best.assignment;
@@ -337,19 +347,19 @@ class Checker {
   }
 
   /** A student may hand in again, but only a roster shows that nobody else has the name. */
-  #questionSeveral(row: Row): void {
+  #questionSeveral(row: GradeRow): void {
     const { attribution, isGiven } = this.#class;
     if (isGiven) return;
     if (!row.entries.some((entry) => entry.problem === null && attribution.restsOnName(entry)))
       return;
-    const differs = ({ task }: Cell): boolean => {
+    const differs = ({ task }: GradeCell): boolean => {
       const onTask = row.entries.filter(({ marks }) => keyOf(task) in marks);
       return new Set(onTask.map(({ fingerprint }) => fingerprint)).size > 1;
     };
     if (row.cells.some(differs)) this.#raise(row, { kind: 'several', student: row.name });
   }
 
-  #authorship(row: Row, entry: Entry): Authorship {
+  #authorship(row: GradeRow, entry: GradeEntry): Authorship {
     return {
       author: row.unknown === null ? this.#otherSigner(row, entry) : null,
       ownerOfSeed: (task, seed) =>
@@ -357,7 +367,7 @@ class Checker {
     };
   }
 
-  #otherSigner({ name }: Row, { by, owner }: Entry): string | null {
+  #otherSigner({ name }: GradeRow, { by, owner }: GradeEntry): string | null {
     const { names } = this.#class.roster;
     if (names.find(by).includes(name)) return null;
     const [signer] = names.closest(by);
@@ -369,18 +379,18 @@ class Checker {
     return !this.#class.isGiven && isVouched && isOther ? by : null;
   }
 
-  #raise(row: Row, concern: Concern, cells: readonly Cell[] = []): void {
-    const kind = LOOK_KINDS[concern.kind];
-    const identity = `${row.name} ${row.unknown?.key} ${identityOf(concern)}`;
+  #raise(row: GradeRow, note: ReviewNote, cells: readonly GradeCell[] = []): void {
+    const kind = REVIEW_KINDS[note.kind];
+    const identity = `${row.name} ${row.unknown?.key} ${identityOf(note)}`;
     if (this.#raised.has(identity)) return;
     this.#raised.add(identity);
-    row.concerns.push(concern);
+    row.concerns.push(note);
     // An unknown sender must be resolved before the row's other notes are reviewed.
     if (kind !== null && row.unknown === null)
-      this.#looks.push({ kind, number: 0, concern, rows: [row], cells });
+      this.#looks.push({ kind, number: 0, concern: note, rows: [row], cells });
   }
 
-  #noteForwarder(row: Row, { forwarder, path, place }: Entry): void {
+  #noteForwarder(row: GradeRow, { forwarder, path, place }: GradeEntry): void {
     if (forwarder === undefined) return;
     const senders = this.#class.roster.studentsLike(forwarder);
     if (senders.includes(row.name)) return;
@@ -392,8 +402,8 @@ class Checker {
   }
 
   #takeProblem(
-    row: Row,
-    entry: Entry & { readonly problem: Problem },
+    row: GradeRow,
+    entry: GradeEntry & { readonly problem: SubmissionProblem },
     found: readonly Diagnosed[],
     hasWork: boolean,
   ): void {
@@ -402,19 +412,24 @@ class Checker {
     if (hasWork && ['picture', 'nothing', 'assignment'].includes(problem.kind))
       return this.#raise(row, { kind: 'aside', location: { path, place }, problem });
     const cells = hasWork && meantFor === null ? [] : cellsOf(found);
-    for (const cell of cells) offer(cell, problem, entry);
+    for (const cell of cells) keepIfBetter(cell, problem, entry);
     if (row.unknown?.isStray !== true)
       this.#raise(row, { kind: 'problem', student: row.name, problem }, cells);
   }
 
-  #takeWork(row: Row, entry: Entry, found: readonly Diagnosed[], { author }: Authorship): void {
+  #takeWork(
+    row: GradeRow,
+    entry: GradeEntry,
+    found: readonly Diagnosed[],
+    { author }: Authorship,
+  ): void {
     const { name: student } = row;
     const { by: signature, owner } = entry;
     for (const { cell, diagnosis } of found) {
-      offer(cell, diagnosis, entry);
+      keepIfBetter(cell, diagnosis, entry);
       if (!isRun(diagnosis) || diagnosis.run === null || diagnosis.kind === 'edited') continue;
       const key = `${keyOf(cell.task)} ${diagnosis.run}`;
-      this.#runs.set(key, (this.#runs.get(key) ?? new Map<Row, Cell>()).set(row, cell));
+      this.#runs.set(key, (this.#runs.get(key) ?? new Map<GradeRow, GradeCell>()).set(row, cell));
     }
     if (author !== null)
       return this.#raise(row, { kind: 'copied', student, author, signature }, cellsOf(found));
@@ -426,9 +441,9 @@ class Checker {
     return this.#raiseParts(row, found);
   }
 
-  #raiseParts(row: Row, found: readonly Diagnosed[]): void {
+  #raiseParts(row: GradeRow, found: readonly Diagnosed[]): void {
     for (const state of ['copied', 'edited', 'unreadable'] as const) {
-      const parts = found.filter(({ diagnosis }) => stateOf(diagnosis) === state);
+      const parts = found.filter(({ diagnosis }) => gradeStatusOf(diagnosis) === state);
       const diagnosis = parts[0]?.diagnosis;
       if (diagnosis === undefined) continue;
       const cells = cellsOf(parts);
@@ -448,7 +463,7 @@ class Checker {
   #besides({ author }: OtherSeed, found: readonly Diagnosed[]) {
     const rest = found.filter(({ diagnosis }) => contentOf(diagnosis) !== null);
     const rules = rest.filter(({ diagnosis }) => diagnosis.kind === 'rule').length;
-    const hasTheSame = ({ marks }: Entry) =>
+    const hasTheSame = ({ marks }: GradeEntry) =>
       rest.every(
         ({ cell, diagnosis }) => contentOf(marks[keyOf(cell.task)]) === contentOf(diagnosis),
       );
@@ -471,30 +486,37 @@ class Checker {
     return seeds;
   }
 
-  #flagSame(group: ReadonlyMap<Row, Cell>): void {
+  #flagSame(group: ReadonlyMap<GradeRow, GradeCell>): void {
     const rows = [...group.keys()];
     const cells = [...group.values()];
     const names = rows.slice(0, NAMES_KEPT).map(({ name }) => name);
     for (const [row, cell] of group)
       cell.same = { names: names.filter((name) => name !== row.name), count: rows.length - 1 };
     const { task } = must(cells[0], 'a cell');
-    const concern = { kind: 'same-run', names, count: rows.length, task } as const;
-    this.#looks.push({ kind: 'same-run', number: 0, concern, rows, cells });
+    const note = { kind: 'same-run', names, count: rows.length, task } as const;
+    this.#looks.push({ kind: 'same-run', number: 0, concern: note, rows, cells });
   }
 }
 
-function waitingConcern({ name, entries }: Row, { isStray, namesakes }: Unknown): Concern {
+function waitingNote(
+  { name, entries }: GradeRow,
+  { isStray, namesakes }: UnknownSender,
+): ReviewNote {
   const { path, place, problem } = must(entries[0], 'a hand-in');
   return isStray && problem !== null
     ? { kind: 'stray', location: { path, place }, problem }
     : { kind: 'unknown', student: name, isShared: namesakes.length > 0 };
 }
 
-function outcomesOf(entry: Entry, row: Row, found: readonly Diagnosed[]): Outcome[] {
+function outcomesOf(
+  entry: GradeEntry,
+  row: GradeRow,
+  found: readonly Diagnosed[],
+): SubmissionResult[] {
   const { problem, meantFor } = entry;
   if (found.length > 0 && (problem === null || meantFor !== null))
     return found.map(({ cell, diagnosis }) => ({ entry, row, task: cell.task, diagnosis }));
   const diagnosis =
-    problem ?? unread('nothing', () => t('This hand-in has no work on these tasks.'));
+    problem ?? readFailure('nothing', () => t('This hand-in has no work on these tasks.'));
   return [{ entry, row, task: null, diagnosis }];
 }

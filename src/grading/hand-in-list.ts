@@ -5,16 +5,16 @@ import { inEnglish, paragraph, t } from '../language/translate.ts';
 import { listed } from '../projections/state/format.ts';
 import { keyOf } from './assignment.ts';
 import { noteWords, STATE_WORDS } from './diagnosis-words.ts';
-import { isRun, stateOf, type Diagnosis } from './diagnosis.ts';
+import { isRun, gradeStatusOf, type Diagnosis } from './diagnosis.ts';
 import { nameWords } from './files/people.ts';
-import { locationWords, placeWords } from './files/place.ts';
+import { locationWords, placeWords } from './files/location.ts';
 import { writeSpreadsheet, writeTable } from './files/table.ts';
-import type { Gradebook, Outcome } from './gradebook.ts';
+import type { Gradebook, SubmissionResult } from './gradebook.ts';
 import { resembles } from './names.ts';
 import { COLUMNS, figuresOf } from './tables.ts';
 
 /** Prefers the name on the hand-in if it extends the one in a form, which may be only a first name or an email address. */
-export function listedName({ entry: { owner, by }, row, diagnosis }: Outcome): string {
+export function listedName({ entry: { owner, by }, row, diagnosis }: SubmissionResult): string {
   if (owner === null || diagnosis.kind === 'copied') return row.name;
   const given = nameWords(owner.name);
   const signed = nameWords(by);
@@ -27,7 +27,7 @@ export function listedResult(diagnosis: Diagnosis): string {
   const { kind } = diagnosis;
   if (kind === 'other-version') return t('Made with another version of Loom');
   if (kind === 'other-start' || kind === 'other-challenge') return t('Another challenge');
-  return STATE_WORDS[stateOf(diagnosis)]();
+  return STATE_WORDS[gradeStatusOf(diagnosis)]();
 }
 
 /** The list has no assignment, so its advice about other work differs from the gradebook's. */
@@ -46,7 +46,7 @@ function reasonWords(diagnosis: Diagnosis): string {
       );
 }
 
-export function listedNote(outcome: Outcome): string {
+export function listedNote(outcome: SubmissionResult): string {
   const { entry, diagnosis } = outcome;
   const { by: signature, forwarder, guess } = entry;
   const name = listedName(outcome);
@@ -61,36 +61,36 @@ export function listedNote(outcome: Outcome): string {
 }
 
 /** Returns the challenge's id, or null if the submission does not name one. */
-export const listedChallenge = ({ task, diagnosis }: Outcome): string | null =>
+export const listedChallenge = ({ task, diagnosis }: SubmissionResult): string | null =>
   diagnosis.kind === 'other-challenge' ? diagnosis.challenge : (task?.id ?? null);
 
 /** Naming everyone in every line would make the list grow with the square of the class. */
 const EQUAL_NAMED = 50;
 
 /** A copied run earns no credit, but it must still be matched with its original. */
-function runOf({ entry, task }: Outcome): string | null {
+function runOf({ entry, task }: SubmissionResult): string | null {
   const mark = task === null ? undefined : entry.marks[keyOf(task)];
   return isRun(mark) ? mark.run : null;
 }
 
 /** Without an owner, there is no evidence that submissions from two locations belong to one student. */
-const senderOf = ({ row, entry: { owner, path, place } }: Outcome): string =>
+const senderOf = ({ row, entry: { owner, path, place } }: SubmissionResult): string =>
   JSON.stringify(owner === null ? [row.name, path, place] : [row.name]);
 
 /**
  * For each result, lists the other senders of the same run, if any. Senders with the same name are distinguished by where
  * the run came from.
  */
-export function equalRuns(outcomes: readonly Outcome[]): string[] {
-  const senders = new Map<string | null, Map<string, Outcome>>();
+export function equalRuns(outcomes: readonly SubmissionResult[]): string[] {
+  const senders = new Map<string | null, Map<string, SubmissionResult>>();
   for (const outcome of outcomes) {
     const run = runOf(outcome);
     if (run === null) continue;
-    const same = senders.get(run) ?? new Map<string, Outcome>();
+    const same = senders.get(run) ?? new Map<string, SubmissionResult>();
     if (!same.has(senderOf(outcome))) senders.set(run, same.set(senderOf(outcome), outcome));
   }
   return outcomes.map((outcome) => {
-    const same = senders.get(runOf(outcome)) ?? new Map<string, Outcome>();
+    const same = senders.get(runOf(outcome)) ?? new Map<string, SubmissionResult>();
     const own = senderOf(outcome);
     const others: string[] = [];
     for (const [sender, other] of same) {

@@ -4,10 +4,15 @@
 //   https://…/?challenge=two-leaders&rev=0a1b2c3d&by=Mia+Park&hints=1#m=1.…
 
 import { t } from '../language/translate.ts';
-import { readLink, type Moment } from '../lab/recording/moment-link.ts';
+import { readLink, type LinkedMoment } from '../lab/recording/moment-link.ts';
 import { canonicalJson, parseSaved, readRecording } from '../lab/recording/recording-format.ts';
 import { findLinks, type FoundLink } from './files/links.ts';
-import { reading, unread, type Reading, type Unread } from './files/unread.ts';
+import {
+  tryRead,
+  readFailure,
+  type SubmissionRead,
+  type ReadFailure,
+} from './files/read-failure.ts';
 
 export interface HandIn {
   /** The challenge's id, or null for an ordinary link or recording. */
@@ -18,7 +23,7 @@ export interface HandIn {
   /** The number of hints used, as counted by the student's page, or null if unknown. */
   readonly hints: number | null;
   /** `build` is empty for a plain recording, and `hash` for any file of an early version. */
-  readonly moment: Moment;
+  readonly moment: LinkedMoment;
 }
 
 const FORMAT = 'loom-hand-in/1';
@@ -47,10 +52,10 @@ export function writeHandIn({ challenge, revision = null, by, hints, moment }: H
 export const isHandInFile = (text: string): boolean =>
   /["“]format["”]\s*:\s*["“]loom-hand-in\//.test(text);
 
-export const damagedFile = (): Unread =>
-  unread('damaged', () => t('This file is damaged. Ask for it again.'));
+export const damagedFile = (): ReadFailure =>
+  readFailure('damaged', () => t('This file is damaged. Ask for it again.'));
 
-function readFile(text: string): Reading<{ readonly handIn: HandIn }> {
+function readFile(text: string): SubmissionRead<{ readonly handIn: HandIn }> {
   let data: Record<string, unknown>;
   try {
     data = parseSaved(text) as Record<string, unknown>;
@@ -60,10 +65,10 @@ function readFile(text: string): Reading<{ readonly handIn: HandIn }> {
   const { format, challenge, revision, by, hints, hash, build } = data;
   const isOurs = format === FORMAT;
   if (!isOurs && typeof format === 'string' && format.startsWith('loom-hand-in/'))
-    return unread('damaged', () =>
+    return readFailure('damaged', () =>
       t('A newer version of Loom made this file. Open it with that version.'),
     );
-  const read = reading(() => readRecording(isOurs ? data['recording'] : data));
+  const read = tryRead(() => readRecording(isOurs ? data['recording'] : data));
   if (!read.ok) return read;
   const textOf = (value: unknown) => (isOurs && typeof value === 'string' ? value : null);
   return {
@@ -89,30 +94,30 @@ const isCount = (value: unknown): value is number =>
 const nameOf = (text: string): string => text.replace(/\s+/g, ' ').trim().slice(0, NAME_MAX);
 
 /** Reads a file that Loom saved, or the first link in any other text. */
-export function readHandIn(text: string): Reading<{ readonly handIn: HandIn }> {
+export function readHandIn(text: string): SubmissionRead<{ readonly handIn: HandIn }> {
   if (/^\s*\{/.test(text)) return readFile(text);
   const [link] = findLinks(text);
   return link === undefined
-    ? unread('nothing', () => t('There is no link to a run in this text.'))
+    ? readFailure('nothing', () => t('There is no link to a run in this text.'))
     : readAddress(link);
 }
 
-function readAddress({ query, fragment }: FoundLink): Reading<{ readonly handIn: HandIn }> {
-  const fields = fieldsOf(query);
+function readAddress({ query, fragment }: FoundLink): SubmissionRead<{ readonly handIn: HandIn }> {
+  const fields = parseQuery(query);
   if (fragment.startsWith('#w='))
-    return unread('nothing', () =>
+    return readFailure('nothing', () =>
       t('This link has the work for a whole assignment. Grade it with that assignment.'),
     );
   const hasRun = fragment.startsWith('#m=');
   if (!hasRun && !['challenge', 'by', 'hints'].some((field) => field in fields))
-    return unread('nothing', () =>
+    return readFailure('nothing', () =>
       t('This link opens a task, and has no run in it. Ask for the link to hand in.'),
     );
   if (!hasRun || fragment === '#m=')
-    return unread('cut', () =>
+    return readFailure('cut', () =>
       t('This link is incomplete: the run, from `#m=` on, is missing. Ask for it again.'),
     );
-  const read = reading(() => readLink(fragment));
+  const read = tryRead(() => readLink(fragment));
   if (!read.ok) return read;
   const hints = Number(fields['hints'] ?? Number.NaN);
   const handIn = {
@@ -126,7 +131,7 @@ function readAddress({ query, fragment }: FoundLink): Reading<{ readonly handIn:
 }
 
 /** Parses a link's query, given without the `?`. */
-export function fieldsOf(query: string): Readonly<Record<string, string>> {
+export function parseQuery(query: string): Readonly<Record<string, string>> {
   const fields = query.split('&');
   return Object.fromEntries(
     fields.map((field) => {

@@ -6,7 +6,7 @@ import { must } from '../base/assert.ts';
 import { writeAssignmentLink } from './assignment-link.ts';
 import { writeAssignmentText } from './assignment-text.ts';
 import { revisionOf } from './challenge-revision.ts';
-import { concernNote } from './concern.ts';
+import { rowNoteWords } from './review-notes.ts';
 import { noteWords } from './diagnosis-words.ts';
 import { readTable } from './files/table.ts';
 import { gradebookOf } from './gradebook.ts';
@@ -14,8 +14,8 @@ import { listCsv, listSpreadsheet } from './hand-in-list.ts';
 import { writeHandIn } from './hand-in.ts';
 import { readRoster } from './roster.ts';
 import { gradebookCsv, resultsCsv } from './tables.ts';
-import { writeWork, type Work } from './work.ts';
-import type { Moment } from '../lab/recording/moment-link.ts';
+import { writeWork, type StudentWork } from './work.ts';
+import type { LinkedMoment } from '../lab/recording/moment-link.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { assignmentWith, linkOf } from '../testing/fixtures/class.ts';
 import { entriesOf, markerOf, type Files } from '../testing/fixtures/graded.ts';
@@ -36,7 +36,7 @@ const folderOf = (student: string, file: string): string =>
 async function classFiles(): Promise<Files> {
   const scene = LIBRARY.revisions('two-leaders').at(-1)!;
   const revision = revisionOf(scene);
-  const momentOf = async (lines: readonly string[]): Promise<Moment> => {
+  const momentOf = async (lines: readonly string[]): Promise<LinkedMoment> => {
     const { lab } = await playScene(scene);
     for (const line of lines) await lab.run(line);
     return { recording: lab.conductor.recording(), hash: lab.hash(), build: 'test' };
@@ -44,13 +44,16 @@ async function classFiles(): Promise<Files> {
   const solved = await momentOf([...must(scene.challenge?.solution[0], 'a solution'), 'wait 5s']);
   const idle = await momentOf(['wait 1ms']);
   const overBudget = await momentOf(['pause s2', 'resume s2', 'pause s2', 'resume s2', 'pause s2']);
-  const workOf = (by: string, moment: Moment, id = 'two-leaders'): Work => ({
+  const workOf = (by: string, moment: LinkedMoment, id = 'two-leaders'): StudentWork => ({
     assignment: 'week-1',
     by,
     tasks: { [`challenge:${id}`]: { kind: 'challenge', revision, hints: 0, moment } },
   });
   const ann = workOf('Ann Lee', solved);
-  const noRecording = { ...idle, recording: { format: 'loom-recording/1' } } as unknown as Moment;
+  const noRecording = {
+    ...idle,
+    recording: { format: 'loom-recording/1' },
+  } as unknown as LinkedMoment;
   const assignment = writeAssignmentLink(weekOf());
   return {
     [folderOf('Ann Lee', 'work.json')]: writeWork(ann),
@@ -94,7 +97,7 @@ async function gradeAll(files: Files) {
     })),
     shown: books.flatMap(({ outcomes, looks, short }) => [
       ...outcomes.map(({ diagnosis }) => noteWords(diagnosis)).filter(Boolean),
-      ...looks.map(({ concern }) => concernNote(concern, short)),
+      ...looks.map(({ concern }) => rowNoteWords(concern, short)),
     ]),
   };
 }

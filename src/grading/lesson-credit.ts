@@ -1,11 +1,11 @@
 // Decides which answers to a lesson earn credit. The student's page, a SCORM package and the gradebook all count with
 // this file, so they agree. (homework.md#predictions)
 
-import type { Step } from '../scenes/scene-format.ts';
+import type { SceneStep } from '../scenes/scene-format.ts';
 import type { Assignment, LessonTask } from './assignment.ts';
 import type { LessonWork } from './work.ts';
 
-interface Judged {
+interface GradedQuestion {
   readonly id: string;
   /** The right option is null until the question's step has been played. */
   readonly right: string | null;
@@ -13,7 +13,7 @@ interface Judged {
 
 type Answers = LessonWork['answers'];
 
-const runsCluster = (step: Step): boolean => step.do.length > 0 || step.until !== null;
+const runsCluster = (step: SceneStep): boolean => step.do.length > 0 || step.until !== null;
 
 /**
  * A prediction is asked before its evidence exists, so its step goes on to run the cluster. A question whose step runs
@@ -31,29 +31,29 @@ export function isPrediction(
   return step === undefined ? asking.every(runsCluster) : runsCluster(step);
 }
 
-const isRight = ({ id, right }: Judged, answers: Answers): boolean =>
+const isRight = ({ id, right }: GradedQuestion, answers: Answers): boolean =>
   right !== null && answers[id] === right;
 
-export const rightAnswers = (questions: readonly Judged[], answers: Answers): number =>
+export const rightAnswers = (questions: readonly GradedQuestion[], answers: Answers): number =>
   questions.filter((question) => isRight(question, answers)).length;
 
 /** "I don't know" counts as a prediction, because otherwise a random click would pay better than an honest answer. */
 export function creditedAnswers(
   { predictions }: Pick<Assignment, 'predictions'>,
   task: LessonTask,
-  questions: readonly Judged[],
+  questions: readonly GradedQuestion[],
   answers: Answers,
 ): number {
-  const isMade = ({ id }: Judged): boolean =>
+  const isMade = ({ id }: GradedQuestion): boolean =>
     predictions === 'made' && Object.hasOwn(answers, id) && isPrediction(task, id);
   return questions.filter((question) => isRight(question, answers) || isMade(question)).length;
 }
 
 /** Lists a lesson's questions, with the right answers of the steps that have been played so far. */
-export const judgedSoFar = (
+export const questionsSoFar = (
   { scene }: LessonTask,
   played: readonly { readonly id: string; readonly answer: string | null }[],
-): Judged[] =>
+): GradedQuestion[] =>
   scene.script
     .filter(({ ask }) => ask !== null)
     .map(({ id }) => ({ id, right: played.find((step) => step.id === id)?.answer ?? null }));

@@ -17,20 +17,20 @@ export interface KeyedQuestion {
 /** The questions of one revision. */
 export type AnswerKey = readonly KeyedQuestion[];
 
-type Asked = Omit<KeyedQuestion, 'right'>;
+type QuestionIds = Omit<KeyedQuestion, 'right'>;
 
-const askedIn = ({ script }: Scene): Asked[] =>
+const questionIdsIn = ({ script }: Scene): QuestionIds[] =>
   script.flatMap(({ id, ask }) =>
     ask === null ? [] : [{ id, options: ask.options.map((option) => option.id) }],
   );
 
 /** Returns eight hexadecimal digits. The order of questions and options is ignored, because it does not affect grades. */
-export function revisionOfQuestions(questions: readonly Asked[]): string {
+export function revisionOfQuestions(questions: readonly QuestionIds[]): string {
   const decisive = questions.map(({ id, options }) => [id, options.toSorted()]);
   return digestOf(canonicalJson(Object.fromEntries(decisive))).slice(0, 8);
 }
 
-export const lessonRevisionOf = (scene: Scene): string => revisionOfQuestions(askedIn(scene));
+export const lessonRevisionOf = (scene: Scene): string => revisionOfQuestions(questionIdsIn(scene));
 
 /**
  * Returns the earlier key that grades this work, or null if the current lesson does. Work without a revision predates
@@ -47,7 +47,7 @@ export function earlierKeyOf(
 
 type Answers = LessonWork['answers'];
 
-const answersTo = (questions: readonly Asked[], answers: Answers): Answers =>
+const answersTo = (questions: readonly QuestionIds[], answers: Answers): Answers =>
   Object.fromEntries(
     Object.entries(answers).filter(([step, chosen]) =>
       questions.some(
@@ -62,22 +62,22 @@ const answersTo = (questions: readonly Asked[], answers: Answers): Answers =>
  * revision, along with its answers to the questions that remain.
  */
 export function withAnswers(
-  kept: LessonWork | null,
+  saved: LessonWork | null,
   given: Answers,
   scene: Scene,
   keys: readonly AnswerKey[],
 ): LessonWork {
-  const asked = askedIn(scene);
-  const before = kept?.answers ?? {};
-  const key = kept === null ? null : earlierKeyOf(kept, scene, keys);
-  if (kept !== null && key !== null) {
+  const asked = questionIdsIn(scene);
+  const before = saved?.answers ?? {};
+  const key = saved === null ? null : earlierKeyOf(saved, scene, keys);
+  if (saved !== null && key !== null) {
     const isNew = (step: string): boolean => !Object.hasOwn(before, step);
     const canFinish = key
       .filter(({ id }) => isNew(id))
       .every(({ id }) => asked.some((question) => question.id === id));
     if (canFinish || !Object.keys(given).some(isNew)) {
       const added = Object.entries(given).filter(([step]) => key.some(({ id }) => id === step));
-      return { ...kept, answers: { ...Object.fromEntries(added), ...before } };
+      return { ...saved, answers: { ...Object.fromEntries(added), ...before } };
     }
   }
   const answers = { ...given, ...(key === null ? before : answersTo(asked, before)) };

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { writeAssignmentLink } from './assignment-link.ts';
-import { concernNote, concernWords } from './concern.ts';
+import { rowNoteWords, reviewWords } from './review-notes.ts';
 import { gradebookOf } from './gradebook.ts';
 import { readRoster } from './roster.ts';
 import { assignmentWith, linkOf } from '../testing/fixtures/class.ts';
@@ -32,8 +32,10 @@ async function graded(texts: Record<string, string>, roster = 'Zoë Park\nBo Kim
   const filled = [...rows, ...waiting].filter((row) => row.entries.length > 0);
   return {
     names: filled.map(({ name }) => name).toSorted(),
-    notes: filled.flatMap(({ concerns }) => concerns.map((concern) => concernNote(concern, short))),
-    looks: looks.map(({ concern }) => concernWords(concern, short).title),
+    notes: filled.flatMap(({ concerns }) =>
+      concerns.map((concern) => rowNoteWords(concern, short)),
+    ),
+    looks: looks.map(({ concern }) => reviewWords(concern, short).title),
   };
 }
 

@@ -55,7 +55,7 @@ function put(map: Map<string, Set<string>>, key: string, student: string): void 
 }
 
 /** Finds students by any spelling of their names, in constant time. */
-export class Names {
+export class NameIndex {
   readonly #bySpelling = new Map<string, Set<string>>();
   readonly #byKey = new Map<string, Set<string>>();
   readonly #squashed = new Map<string, Set<string>>();
@@ -144,7 +144,7 @@ export class Names {
 
 /** Whether two names may belong to one person: they share a word or a word prefix, or differ by a typo. */
 export function resembles(one: string, other: string): boolean {
-  const names = new Names();
+  const names = new NameIndex();
   names.add(one);
   return names.find(other).length > 0 || names.suggest(other) !== null;
 }

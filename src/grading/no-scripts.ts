@@ -2,13 +2,13 @@
 // user's language cannot be detected without scripts, so the languages are chosen at packaging time.
 
 import { strFromU8 } from 'fflate';
-import { codeFor, inLanguage, type Text } from '../language/authored.ts';
+import { codeFor, inLanguage, type LocalizedText } from '../language/authored.ts';
 import { inEnglish, languageNow, t } from '../language/translate.ts';
 import { escapedMarkup } from './built-files.ts';
 
-export type Advice = Readonly<Record<'file' | 'scorm', string>>;
+export type NoScriptAdvice = Readonly<Record<'file' | 'scorm', string>>;
 
-export const noScriptAdvice = (): Advice => ({
+export const noScriptAdvice = (): NoScriptAdvice => ({
   file: t(
     'Download this file, then open it in a browser. It needs JavaScript, which is blocked here.',
   ),
@@ -19,7 +19,7 @@ export const noScriptAdvice = (): Advice => ({
 
 interface Worded {
   readonly locale: string;
-  readonly noScripts: Advice;
+  readonly noScripts: NoScriptAdvice;
 }
 
 type Files = Readonly<Record<string, Uint8Array>>;
@@ -31,7 +31,7 @@ const translationsIn = (files: Files): Worded[] =>
     .map(([, bytes]) => JSON.parse(strFromU8(bytes)) as Worded);
 
 /** A plain title names no language, so it gets English, the teacher's language, and Chinese if it has such characters. */
-function isWanted(locale: string, title: Text): boolean {
+function isWanted(locale: string, title: LocalizedText): boolean {
   if (typeof title !== 'string') return codeFor(title, locale) !== undefined;
   if (locale === 'en' || locale === languageNow().locale) return true;
   return locale.startsWith('zh') && /\p{Script=Han}/u.test(title);
@@ -39,8 +39,8 @@ function isWanted(locale: string, title: Text): boolean {
 
 export function withNoScriptAdvice(
   page: string,
-  kind: keyof Advice,
-  title: Text,
+  kind: keyof NoScriptAdvice,
+  title: LocalizedText,
   files: Files,
 ): string {
   const english = { locale: 'en', noScripts: inEnglish(noScriptAdvice) };

@@ -2,7 +2,7 @@
 
 import { compareBytes } from '../base/bytes.ts';
 import type { PuzzleFix } from '../puzzles/puzzle.ts';
-import { hasReadableWork, type Row } from './gradebook.ts';
+import { hasReadableWork, type GradeRow } from './gradebook.ts';
 import type { PuzzleTask } from './puzzle-task.ts';
 import { fixKey } from './puzzle-work.ts';
 import { cellFor } from './tables.ts';
@@ -19,7 +19,7 @@ export interface PuzzleTally {
 }
 
 /** Copied hand-ins do not count, and neither does work on another revision's puzzle with the same id. */
-export function puzzleTally(rows: readonly Row[], task: PuzzleTask): PuzzleTally {
+export function puzzleTally(rows: readonly GradeRow[], task: PuzzleTask): PuzzleTally {
   const asked = JSON.stringify(task.puzzle);
   const marks = bestOn(rows, task).flatMap(({ diagnosis }) =>
     diagnosis.kind === 'puzzle' && JSON.stringify(diagnosis.puzzle) === asked ? diagnosis : [],

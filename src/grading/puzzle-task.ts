@@ -23,7 +23,7 @@ export const puzzleTask = (puzzle: Puzzle, isOwn: boolean): PuzzleTask => ({
 });
 
 /** `given` is a file's text or its parsed contents. */
-export function readOwnPuzzle(given: unknown): Read<{ readonly task: PuzzleTask }> {
+export function readCustomPuzzle(given: unknown): Read<{ readonly task: PuzzleTask }> {
   const read = typeof given === 'string' ? unlessCut(readPuzzleText(given)) : readPuzzle(given);
   return read.ok ? { ok: true, task: puzzleTask(read.puzzle, true) } : read;
 }

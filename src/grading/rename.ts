@@ -2,12 +2,12 @@
 
 import { keyOf, type Assignment, type Task } from './assignment.ts';
 import { nameKey } from './names.ts';
-import type { Sheet } from './sheet.ts';
+import type { ScoreSheet } from './score-sheet.ts';
 
 export interface Renaming {
-  readonly renamed: Sheet;
+  readonly renamed: ScoreSheet;
   /** The work that stays under the old name, or null if there is none. */
-  readonly left: Sheet | null;
+  readonly left: ScoreSheet | null;
   /** Tasks that stay because their runs use the old name's seed. */
   readonly seeded: readonly Task[];
   /** Tasks that stay because the new name already has work on them, and first answers must not be replaced. */
@@ -15,7 +15,7 @@ export interface Renaming {
 }
 
 /** `to` is the work that this browser has stored under the new name. */
-export function renaming({ tasks }: Assignment, from: Sheet, to: Sheet): Renaming {
+export function renaming({ tasks }: Assignment, from: ScoreSheet, to: ScoreSheet): Renaming {
   if (nameKey(from.work.by) === nameKey(to.work.by)) {
     const renamed = { ...from, work: { ...from.work, by: to.work.by } };
     return { renamed, left: null, seeded: [], taken: [] };
@@ -39,7 +39,10 @@ export function renaming({ tasks }: Assignment, from: Sheet, to: Sheet): Renamin
   };
 }
 
-function partOf({ work, standings, ...rest }: Sheet, has: (key: string) => boolean): Sheet {
+function partOf(
+  { work, standings, ...rest }: ScoreSheet,
+  has: (key: string) => boolean,
+): ScoreSheet {
   const only = <T>(all: Readonly<Record<string, T>>): Record<string, T> =>
     Object.fromEntries(Object.entries(all).filter(([key]) => has(key)));
   return { ...rest, work: { ...work, tasks: only(work.tasks) }, standings: only(standings) };

@@ -2,10 +2,10 @@
 
 import { must } from '../base/assert.ts';
 import { equalPlain } from '../base/plain.ts';
-import { Lab } from '../lab/lab.ts';
+import { ClusterLab } from '../lab/lab.ts';
 import { keepWorld } from '../projections/state/copy-on-write.ts';
 import type { World } from '../projections/state/world.ts';
-import type { Attempt } from '../scenes/attempt.ts';
+import type { ChallengeAttempt } from '../scenes/attempt.ts';
 import { attemptIn } from '../scenes/check-scene.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { refereeIn } from '../scenes/referee.ts';
@@ -14,13 +14,13 @@ import { actionsOf, type RunAction } from '../sim/actions.ts';
 import { rebase } from '../sim/rebase.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { SECOND, type Micros } from '../tikv/ids.ts';
-import type { Breathe } from './grade.ts';
+import type { YieldHook } from './grade.ts';
 import { shotsOf, type Shot } from './review-pace.ts';
 import { solvedTime, type StudentRun } from './review-runs.ts';
 
 export interface FilmFrame extends Shot {
   readonly world: World;
-  readonly attempt: Attempt;
+  readonly attempt: ChallengeAttempt;
 }
 
 export interface Film {
@@ -29,7 +29,7 @@ export interface Film {
 }
 
 /** An unsolved run is usually saved right after its last action, so the replay runs on to show that action's effect. */
-const RUNS_ON: Micros = 15 * SECOND;
+const EXTRA_TIME: Micros = 15 * SECOND;
 
 /**
  * Captures the run, or the scene's sample solution if there is no run. Returns null if the scene has no working sample,
@@ -38,7 +38,7 @@ const RUNS_ON: Micros = 15 * SECOND;
 export async function filmOf(
   scene: Scene,
   given: StudentRun | null,
-  breathe: Breathe = () => undefined,
+  onYield: YieldHook = () => undefined,
 ): Promise<Film | null> {
   const run = given ?? (await sampleRun(scene));
   if (run === null) return null;
@@ -47,11 +47,11 @@ export async function filmOf(
   const actions = actionsOf(recording.commands.slice(scripted));
   const times = actions.map(({ at }) => at);
   const savedAt = recording.end?.at ?? 0;
-  const end = solvedTime(attempt) ?? Math.max(savedAt, (times.at(-1) ?? 0) + RUNS_ON);
+  const end = solvedTime(attempt) ?? Math.max(savedAt, (times.at(-1) ?? 0) + EXTRA_TIME);
   const hasTraffic = recording.commands.some(({ command }) => command.type === 'load');
   const shots = shotsOf(times, end, hasTraffic);
 
-  const lab = new Lab({ loom: 'review', build: '' });
+  const lab = new ClusterLab({ loom: 'review', build: '' });
   const referee = must(refereeIn(lab, scene), 'a referee');
   const frames: FilmFrame[] = [];
   const shootWhile = (isDue: (shot: Shot) => boolean): void => {
@@ -70,7 +70,7 @@ export async function filmOf(
   };
   const { dropped } = await rebase({ ...recording, end: { at: end + 1, after: null } }, null, {
     onRecords: (records) => records.forEach(take),
-    onProgress: breathe,
+    onProgress: onYield,
   });
   shootWhile(() => true);
   const mayDiffer = attempt.solvedAt === null && !run.hasStandIns;

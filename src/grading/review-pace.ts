@@ -37,13 +37,13 @@ const BUSY: readonly Phase[] = [{ until: Infinity, speed: 1.5, longest: 15 * SEC
 const REST: Micros = 1_200_000;
 export const LONGEST_REPLAY: Micros = 40 * SECOND;
 
-interface Stretch extends Pick<Shot, 'actions' | 'isSlow'> {
+interface Segment extends Pick<Shot, 'actions' | 'isSlow'> {
   readonly from: Micros;
   readonly to: Micros;
   readonly takes: Micros;
 }
 
-const restAt = (at: Micros, actions: number): Stretch => ({
+const restAt = (at: Micros, actions: number): Segment => ({
   from: at,
   to: at,
   takes: REST,
@@ -51,7 +51,7 @@ const restAt = (at: Micros, actions: number): Stretch => ({
   isSlow: false,
 });
 
-function stretchesAfter(rest: Stretch, next: Micros, phases: readonly Phase[]): Stretch[] {
+function segmentsAfter(rest: Segment, next: Micros, phases: readonly Phase[]): Segment[] {
   return phases.flatMap(({ until, speed, longest }, i) => {
     const from = rest.from + (phases[i - 1]?.until ?? 0);
     const to = Math.min(next, rest.from + until);
@@ -62,17 +62,17 @@ function stretchesAfter(rest: Stretch, next: Micros, phases: readonly Phase[]): 
 
 /** `times` has the time of each action. The first shot is just before the first action, and the last is at `end`. */
 export function shotsOf(times: readonly Micros[], end: Micros, hasTraffic: boolean): Shot[] {
-  const stretches = [restAt(times[0] ?? end, 0)];
+  const segments = [restAt(times[0] ?? end, 0)];
   for (const [i, at] of times.entries()) {
     const rest = restAt(at, i + 1);
-    stretches.push(rest, ...stretchesAfter(rest, times[i + 1] ?? end, hasTraffic ? BUSY : QUIET));
+    segments.push(rest, ...segmentsAfter(rest, times[i + 1] ?? end, hasTraffic ? BUSY : QUIET));
   }
-  const share = Math.min(1, LONGEST_REPLAY / stretches.reduce((sum, { takes }) => sum + takes, 0));
+  const share = Math.min(1, LONGEST_REPLAY / segments.reduce((sum, { takes }) => sum + takes, 0));
   // Each shot stores a copy of the world, which is large for a busy cluster.
   const interval = SECOND / (hasTraffic ? 4 : 20);
   const shots: Shot[] = [];
   let start = 0;
-  for (const { from, to, takes, actions, isSlow } of stretches) {
+  for (const { from, to, takes, actions, isSlow } of segments) {
     const length = Math.floor(takes * share);
     const count = from === to ? 1 : Math.ceil(length / interval);
     for (let i = 0; i < count; i++) {

@@ -4,30 +4,35 @@ import { must } from '../base/assert.ts';
 import { compareBytes } from '../base/bytes.ts';
 import { reworded } from '../experiments/experiment-file.ts';
 import { paragraph } from '../language/translate.ts';
-import { sayerOf, stepWords } from '../scenes/scene-words.ts';
+import { sceneTextRenderer, stepWords } from '../scenes/scene-words.ts';
 import type { Task } from './assignment.ts';
-import type { Row } from './gradebook.ts';
-import { questionOf, wordedQuestions, type PlayedQuestion, type Question } from './marks.ts';
-import { answersTo, tallyLines, type Answer, type TallyLine } from './tally.ts';
+import type { GradeRow } from './gradebook.ts';
+import {
+  questionOf,
+  wordedQuestions,
+  type PlayedQuestion,
+  type WordedQuestion,
+} from './work-grader.ts';
+import { answersTo, tallyLines, type ChosenOption, type TallyLine } from './tally.ts';
 
 export interface ReviewedQuestion {
   readonly task: Task;
   /** Null for an experiment's question, which does not come from playing a lesson. */
   readonly played: PlayedQuestion | null;
   /** The answers are sorted, because roster order would reveal who gave which. */
-  readonly answers: readonly Answer[];
+  readonly answers: readonly ChosenOption[];
   /** A wrong prediction is a miss even if the assignment credits it, and so is “Show me the answer”. */
   readonly missed: number;
 }
 
-function questionIn(task: Task, played: PlayedQuestion | null): Question | undefined {
+function questionIn(task: Task, played: PlayedQuestion | null): WordedQuestion | undefined {
   if (task.kind === 'experiment') return questionOf(task);
   return task.kind === 'lesson' && played ? wordedQuestions(task.scene, [played])[0] : undefined;
 }
 
 /** The task's questions that somebody answered, and whose right answer is known. */
 export function answeredQuestions(
-  rows: readonly Row[],
+  rows: readonly GradeRow[],
   task: Task,
   ofLesson: readonly PlayedQuestion[] = [],
 ): ReviewedQuestion[] {
@@ -63,10 +68,10 @@ export function questionWords({ task, played, answers }: ReviewedQuestion): Ques
   const step = must(scene.script[index], 'the step that asks');
   const before = scene.script[index - 1];
   const told = before && stepWords(scene, { texts: before, bound: played.bound });
-  const say = sayerOf(scene, played.boundAfter);
+  const say = sceneTextRenderer(scene, played.boundAfter);
   const lines = asked.lines.map((line, i) => {
     const note = step.ask?.options[i]?.note;
-    return note ? { ...line, note: sayerOf(scene, played.bound)(note) } : line;
+    return note ? { ...line, note: sceneTextRenderer(scene, played.bound)(note) } : line;
   });
   return {
     ...asked,

@@ -4,7 +4,7 @@ import { must } from '../base/assert.ts';
 import { compareBytes } from '../base/bytes.ts';
 import { verbOf } from '../lab/commands/allowance.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
-import type { Attempt } from '../scenes/attempt.ts';
+import type { ChallengeAttempt } from '../scenes/attempt.ts';
 import { commandsOfScript, type Scene } from '../scenes/scene-format.ts';
 import { actionsOf } from '../sim/actions.ts';
 import type { Command } from '../sim/command.ts';
@@ -12,7 +12,7 @@ import type { Recording } from '../sim/recording.ts';
 import { parseNodeId, type Micros } from '../tikv/ids.ts';
 import { keyOf, type ChallengeTask, type Task } from './assignment.ts';
 import { isRun } from './diagnosis.ts';
-import type { Row } from './gradebook.ts';
+import type { GradeRow } from './gradebook.ts';
 import { withoutTypedText } from './review-typed-text.ts';
 import { bestOn } from './tally.ts';
 
@@ -20,7 +20,7 @@ export interface StudentRun {
   /** The challenge revision that the run was graded against. */
   readonly scene: Scene;
   readonly recording: Recording;
-  readonly attempt: Attempt;
+  readonly attempt: ChallengeAttempt;
   /** Whether text that the student typed was replaced with placeholders. */
   readonly hasStandIns: boolean;
 }
@@ -40,7 +40,7 @@ export interface ReviewedRun {
 const SOLUTIONS_MAX = 3;
 
 /** The referee counts in milliseconds, and recordings in microseconds. */
-export const solvedTime = ({ solvedAt }: Attempt): Micros | null =>
+export const solvedTime = ({ solvedAt }: ChallengeAttempt): Micros | null =>
   solvedAt === null ? null : Math.round(solvedAt * 1000);
 
 /**
@@ -48,7 +48,7 @@ export const solvedTime = ({ solvedAt }: Attempt): Micros | null =>
  * second and third approach. The result is in the order of the tasks.
  */
 export function replaysOf(
-  rows: readonly Row[],
+  rows: readonly GradeRow[],
   tasks: readonly Task[],
   most: number,
 ): ReviewedRun[] {
@@ -84,7 +84,7 @@ const isFairFailure = ({ attempt: { solvedAt, failed } }: StudentRun): boolean =
   solvedAt === null && (failed === null || failed.kind === 'never' || failed.kind === 'time-over');
 
 /** Each student's best run, without the commands after its win. Copied and edited runs are left out. */
-function runsOn(rows: readonly Row[], task: Task): StudentRun[] {
+function runsOn(rows: readonly GradeRow[], task: Task): StudentRun[] {
   return bestOn(rows, task).flatMap(({ diagnosis, entry }) => {
     const work = entry.work?.tasks[keyOf(task)];
     if (!isRun(diagnosis) || work?.kind !== 'challenge') return [];

@@ -2,16 +2,16 @@
 // shown on a projector, so it contains no names, file names or scores. (teaching.md#review)
 
 import type { Assignment } from './assignment.ts';
-import { stateOf } from './diagnosis.ts';
+import { gradeStatusOf } from './diagnosis.ts';
 import {
   gradebookOf,
   hasReadableWork,
   hasWorkIn,
   type Gradebook,
-  type Outcome,
-  type Row,
+  type SubmissionResult,
+  type GradeRow,
 } from './gradebook.ts';
-import type { PlayedQuestion } from './marks.ts';
+import type { PlayedQuestion } from './work-grader.ts';
 import { puzzleTally, type PuzzleTally } from './puzzle-tally.ts';
 import { answeredQuestions, type ReviewedQuestion } from './review-questions.ts';
 import { replaysOf, type ReviewedRun } from './review-runs.ts';
@@ -42,7 +42,7 @@ export function reviewOf(
   const { tasks } = mostUsedRevision(book, rows);
   const questions = tasks.flatMap((task) => answeredQuestions(rows, task, played.get(task.id)));
   const read = handInsOf(
-    book.outcomes.filter(({ diagnosis }) => stateOf(diagnosis) !== 'unreadable'),
+    book.outcomes.filter(({ diagnosis }) => gradeStatusOf(diagnosis) !== 'unreadable'),
   );
   const otherAssignment = handInsOf(book.outcomes.filter(isForOtherTasks));
   const unreadable = handInsOf(book.outcomes) - read - otherAssignment;
@@ -60,7 +60,7 @@ export function reviewOf(
 }
 
 /** Includes people who are not on the roster. Their hand-ins are in separate waiting rows, so they are merged by name. */
-function peopleIn({ assignment, rows, waiting }: Gradebook): Row[] {
+function peopleIn({ assignment, rows, waiting }: Gradebook): GradeRow[] {
   const guests = gradebookOf(
     assignment,
     waiting.flatMap(({ entries }) => entries),
@@ -70,14 +70,17 @@ function peopleIn({ assignment, rows, waiting }: Gradebook): Row[] {
 }
 
 /** Work on another revision of the assignment counts for the tasks that it shares with this one. */
-function mostUsedRevision({ assignment, revisions }: Gradebook, rows: readonly Row[]): Assignment {
+function mostUsedRevision(
+  { assignment, revisions }: Gradebook,
+  rows: readonly GradeRow[],
+): Assignment {
   const peopleOn = (revision: Assignment): number =>
     rows.filter((row) => row.assignment === revision && hasWorkIn(row)).length;
   return revisions.toSorted((a, b) => peopleOn(b) - peopleOn(a))[0] ?? assignment;
 }
 
-const handInsOf = (outcomes: readonly Outcome[]): number =>
+const handInsOf = (outcomes: readonly SubmissionResult[]): number =>
   new Set(outcomes.map(({ entry }) => entry)).size;
 
-const isForOtherTasks = ({ diagnosis: { kind } }: Outcome): boolean =>
+const isForOtherTasks = ({ diagnosis: { kind } }: SubmissionResult): boolean =>
   kind === 'other-assignment' || kind === 'other-revision' || kind === 'other-challenge';

@@ -1,9 +1,9 @@
 // Extracts a roster's text from an uploaded file, which may be a spreadsheet workbook.
 
-import { readFileText, type Decoded } from '../lab/files/decode.ts';
+import { readFileText, type DecodedText } from '../lab/files/decode.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
-import { fullRoom, isZip, readZip } from './files/archive.ts';
+import { newUnzipBudget, isZip, readZip } from './files/archive.ts';
 import { workbookSheets } from './files/markup.ts';
 import { headerOf } from './files/columns.ts';
 import { writeRaw } from './files/table.ts';
@@ -11,16 +11,16 @@ import { noNamesWords } from './roster-words.ts';
 import { readRoster, rosterTable } from './roster.ts';
 
 /** Refuses a file that has neither names nor rows from which the teacher could choose a name column. */
-export function readRosterFile(bytes: Uint8Array): Read<Decoded> {
+export function readRosterFile(bytes: Uint8Array): Read<DecodedText> {
   const read = readWorkbook(bytes) ?? readFileText(bytes);
   const problem = read.ok ? rosterProblem(read.text) : null;
   return problem === null ? read : refuse(problem);
 }
 
 /** Returns the sheet with the class as CSV, or null if the file is not a workbook. */
-function readWorkbook(bytes: Uint8Array): Read<Decoded> | null {
+function readWorkbook(bytes: Uint8Array): Read<DecodedText> | null {
   if (!isZip(bytes)) return null;
-  const archive = readZip(bytes, fullRoom());
+  const archive = readZip(bytes, newUnzipBudget());
   const sheets = archive.ok ? workbookSheets(archive.files) : [];
   if (sheets.length === 0) return null;
   const filled = sheets.filter((sheet) => sheet.length > 0);

@@ -1,10 +1,10 @@
 // Guesses from a roster's cells which row is the header and which columns hold the names, when the headings are unclear.
 
-import { areAnswers, EMAIL, filledCells, isWholeName } from './files/cells.ts';
-import { headedNames, type Table } from './files/columns.ts';
+import { areYesOrNo, EMAIL, filledCells, isFullName } from './files/cells.ts';
+import { headedNames, type PeopleTable } from './files/columns.ts';
 import { isAboutOthers, mentionsName } from './files/headings.ts';
 import { nameWords } from './files/people.ts';
-import type { Row } from './files/table.ts';
+import type { SheetRow } from './files/table.ts';
 
 export interface NameColumns {
   /** Zero-based column indexes, in the order in which their cells are joined. */
@@ -16,7 +16,7 @@ const WORDS = /^\p{L}[^\d:/@#]{0,79}$/u;
 const DATE = /^\d+[/.-]\d+[/.-]\d/;
 
 /** The first row is a header if it has words above a column of addresses, numbers or dates, and no address or number itself. */
-export function guessHeader(rows: readonly Row[]): Row | null {
+export function guessHeader(rows: readonly SheetRow[]): SheetRow | null {
   const [first, ...rest] = rows.filter(({ cells }) => cells.filter(Boolean).length > 1);
   const isData = (cell = ''): boolean => EMAIL.test(cell) || /^[a-z]?\d+$/i.test(cell);
   if (first === undefined || first.cells.some((cell) => isData(cell))) return null;
@@ -29,43 +29,43 @@ export function guessHeader(rows: readonly Row[]): Row | null {
 
 /** The share of a column's filled cells that pass a test. */
 function shareOf(
-  { body }: Table,
+  { body }: PeopleTable,
   column: number,
-  test: (cell: string, row: Row) => boolean,
+  test: (cell: string, row: SheetRow) => boolean,
 ): number {
   const filled = body.filter(({ cells }) => cells[column]);
   return filled.filter((row) => test(row.cells[column] ?? '', row)).length / (filled.length || 1);
 }
 
-const hasWords = (table: Table, column: number): boolean =>
+const hasWords = (table: PeopleTable, column: number): boolean =>
   shareOf(table, column, (cell) => WORDS.test(cell)) >= 0.5 &&
-  !areAnswers(filledCells(table.body, column));
+  !areYesOrNo(filledCells(table.body, column));
 
-function isInAddress(cell: string, { cells }: Row): boolean {
+function isInAddress(cell: string, { cells }: SheetRow): boolean {
   const users = cells.filter((each) => EMAIL.test(each)).map((each) => each.split('@')[0]);
   const text = users.join().toLowerCase();
   return nameWords(cell).some((word) => word.length > 1 && text.includes(word));
 }
 
 /** Returns 1 for a heading such as `Name on badge`, -1 for one such as `Meeting name`, and 0 otherwise. */
-function hintOf({ header }: Table, column: number): number {
+function hintOf({ header }: PeopleTable, column: number): number {
   const heading = header?.cells[column] ?? '';
   return isAboutOthers(heading) ? -1 : Number(mentionsName(heading));
 }
 
-const variety = ({ body }: Table, column: number): number =>
+const variety = ({ body }: PeopleTable, column: number): number =>
   new Set(body.flatMap(({ cells }) => cells[column] || [])).size / body.length;
 
 /** Names differ from row to row, have several words, and often recur in the email address. */
-const likeness = (table: Table, column: number): number =>
+const likeness = (table: PeopleTable, column: number): number =>
   0.75 * hintOf(table, column) +
   3 * variety(table, column) +
-  shareOf(table, column, isWholeName) +
+  shareOf(table, column, isFullName) +
   shareOf(table, column, isInAddress);
 
 /** The columns on one side of `main` that may continue its name, nearest first. */
 function partsBeside(
-  table: Table,
+  table: PeopleTable,
   main: number,
   step: 1 | -1,
   fits: (column: number) => boolean,
@@ -77,14 +77,14 @@ function partsBeside(
     // Most names have no particle or middle name, so such a column counts only between two others.
     if (body.filter(({ cells }) => cells[at]).length <= body.length / 2) particles.push(at);
     else if (!hasWords(table, at) || !fits(at)) break;
-    else if (parts.length > 0 && shareOf(table, at, isWholeName) >= 0.5) break;
+    else if (parts.length > 0 && shareOf(table, at, isFullName) >= 0.5) break;
     else parts.push(...particles.splice(0).filter((each) => hasWords(table, each)), at);
   }
   return parts;
 }
 
 /** Finds the columns with the rest of the name in `main`. Position is used only if headings and email addresses give no clue. */
-function otherParts(table: Table, main: number, unknown: readonly number[]): number[] {
+function otherParts(table: PeopleTable, main: number, unknown: readonly number[]): number[] {
   const others = unknown.filter((column) => column !== main).toSorted((a, b) => a - b);
   const full = others.filter((at) => filledCells(table.body, at).length > table.body.length / 2);
   const shown = full.filter(
@@ -105,7 +105,7 @@ function otherParts(table: Table, main: number, unknown: readonly number[]): num
 }
 
 /** The result is a guess unless the headings are conclusive and no other column could hold part of the name. */
-export function nameColumnsOf(table: Table, width: number): NameColumns {
+export function nameColumnsOf(table: PeopleTable, width: number): NameColumns {
   const { header, meanings } = table;
   const headed = headedNames(table).filter(
     (column) => shareOf(table, column, (cell) => /\p{L}/u.test(cell)) > 0,
@@ -121,7 +121,7 @@ export function nameColumnsOf(table: Table, width: number): NameColumns {
     return { names: headedNames(table), isGuess: !meanings.includes('email') };
   const kinds = headed.map((column) => meanings[column]);
   const halves = kinds.filter((kind) => kind !== 'middle' && kind !== 'secondLast');
-  const isOneWord = shareOf(table, main, isWholeName) < 0.5;
+  const isOneWord = shareOf(table, main, isFullName) < 0.5;
   const isSaidWhole = kinds.length === 1 && (kinds[0] === 'name' || kinds[0] === 'person');
   const mayBePart = (column: number): boolean => {
     const meaning = meanings[column];

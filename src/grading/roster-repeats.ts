@@ -2,7 +2,7 @@
 
 import type { PersonRow } from './files/columns.ts';
 import type { Person } from './files/people.ts';
-import type { Row } from './files/table.ts';
+import type { SheetRow } from './files/table.ts';
 import { nameKey } from './names.ts';
 
 /** Forms number their responses, so an ID is used only if there is no email address. One without digits may be a placeholder. */
@@ -31,7 +31,7 @@ export function byPerson<T extends { readonly person: Person }>(all: readonly T[
 /** A meeting's report lists its people again under other headings. This drops those rows, with their titles and headers. */
 export function withoutEchoes(
   rows: readonly PersonRow[],
-  header: Row | null,
+  header: SheetRow | null,
   names: readonly number[],
 ): readonly PersonRow[] {
   const isHeader = (row?: PersonRow): boolean =>

@@ -2,7 +2,7 @@
 
 import { paragraph, t } from '../language/translate.ts';
 import { listed } from '../projections/state/format.ts';
-import { someOf } from './concern.ts';
+import { shortList } from './review-notes.ts';
 import { seemsTable, type RosterTable, type Student } from './roster.ts';
 
 const quoted = (text: string): string => `“${text}”`;
@@ -41,11 +41,11 @@ export function repeatWords(students: readonly Student[]): string | null {
   return names.length === 0
     ? null
     : t('Repeated with the same email address or ID, and counted once: {names}.', {
-        names: someOf(names),
+        names: shortList(names),
       });
 }
 
 export const leftOutWords = ({ leftOut }: RosterTable): string | null =>
   leftOut.length === 0
     ? null
-    : t('Not counted as students: {rows}.', { rows: someOf(leftOut.map(quoted)) });
+    : t('Not counted as students: {rows}.', { rows: shortList(leftOut.map(quoted)) });

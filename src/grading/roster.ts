@@ -1,14 +1,20 @@
 // Builds the class roster from pasted names, a table or the hand-ins themselves, and matches hand-ins to students.
 
 import { inEnglish } from '../language/translate.ts';
-import { plainLines } from '../lab/files/decode.ts';
-import { headerOf, peopleOf, tableOf, type PersonRow, type Table } from './files/columns.ts';
+import { normalizeLines } from '../lab/files/decode.ts';
+import {
+  headerOf,
+  peopleOf,
+  peopleTableOf,
+  type PersonRow,
+  type PeopleTable,
+} from './files/columns.ts';
 import { meaningOf } from './files/headings.ts';
 import { nameWords, type Person } from './files/people.ts';
-import { readTable, separatorOf, type Row } from './files/table.ts';
-import { locationWords, type Location } from './files/place.ts';
-import type { Entry } from './entry.ts';
-import { nameKey, Names, orderedKey } from './names.ts';
+import { readTable, separatorOf, type SheetRow } from './files/table.ts';
+import { locationWords, type Location } from './files/location.ts';
+import type { GradeEntry } from './entry.ts';
+import { nameKey, NameIndex, orderedKey } from './names.ts';
 import { guessHeader, nameColumnsOf, type NameColumns } from './roster-guess.ts';
 import { byPerson, withoutEchoes } from './roster-repeats.ts';
 
@@ -25,7 +31,7 @@ export interface Student extends Person {
   /** The cells of the student's first row in the roster, each with its column's heading. */
   readonly columns?: readonly (readonly [heading: string, cell: string])[];
   /** All of the student's rows, if the roster is a table. */
-  readonly rows?: readonly Row[];
+  readonly rows?: readonly SheetRow[];
   /** Whether the roster has this student more than once. */
   readonly isRepeated?: boolean;
   /** The student may also sign with these forms of the name. */
@@ -35,12 +41,12 @@ export interface Student extends Person {
 }
 
 /** The teacher's explicit choices for a roster table. Loom infers the rest. */
-export interface Layout {
+export interface RosterLayout {
   readonly nameColumns?: readonly number[] | undefined;
   readonly hasHeader?: boolean | undefined;
 }
 
-export interface RosterTable extends Table, NameColumns {
+export interface RosterTable extends PeopleTable, NameColumns {
   /** Whether the presence of a header had to be guessed. */
   readonly isHeaderGuess: boolean;
   /** The roster as it was pasted or saved. */
@@ -51,7 +57,7 @@ export interface RosterTable extends Table, NameColumns {
   /** The name or first text of each row that is neither the header nor a student. */
   readonly leftOut: readonly string[];
   /** Canvas and Google Classroom have each assignment's maximum in this row. */
-  readonly pointsRow: Row | null;
+  readonly pointsRow: SheetRow | null;
 }
 
 /** Whether a row seems to sum up the class, as `Total` does. */
@@ -62,14 +68,14 @@ export function isSummary({ name, email, columns }: Student): boolean {
 }
 
 /** Accepts one name per line, a list of email recipients, or a table with a header, numbers or email addresses. */
-export const readRoster = (saved: string, layout: Layout = {}): Student[] =>
+export const readRoster = (saved: string, layout: RosterLayout = {}): Student[] =>
   rosterTable(saved, layout)?.students ??
   byPerson(listed(visible(saved)).map((person) => ({ person })))
     .map(([{ person }, again]) => ({ ...person, isRepeated: again !== undefined }))
     .filter(({ name }) => name !== '' && !NOBODY.test(name));
 
 const visible = (saved: string): string =>
-  plainLines(saved).replaceAll(/[\u00AD\u200B\u200E\u200F\u202A-\u202E\u2060\uFEFF]/g, '');
+  normalizeLines(saved).replaceAll(/[\u00AD\u200B\u200E\u200F\u202A-\u202E\u2060\uFEFF]/g, '');
 
 /** A tab, or a separator next to an address or a number, cannot be part of a name. */
 const TWO_CELLS = /\S\t\S|\S[\t;,] *\S+@|@\S+[;,] *[^\s;,]|(?:^|[;,])\d+[;,] *\S|[;,] *\d+$/m;
@@ -81,17 +87,17 @@ export const seemsTable = (text: string): boolean =>
   !/<\S+@\S+>/.test(text) &&
   readTable(text).some(({ cells }) => cells.length > 1);
 
-function isTable(text: string, rows: readonly Row[]): boolean {
+function isTable(text: string, rows: readonly SheetRow[]): boolean {
   if (headerOf(rows) !== null) return true;
   const isWide = seemsTable(text) && rows.every(({ cells }) => cells.filter(Boolean).length > 2);
   return !/<\S+@\S+>/.test(text) && (isWide || TWO_CELLS.test(text));
 }
 
 /** A spreadsheet that saves semicolons splits only at semicolons. Tabs come from pasted cells, and say nothing about it. */
-export const rosterSeparator = (saved: string, layout: Layout = {}): ',' | ';' =>
+export const rosterSeparator = (saved: string, layout: RosterLayout = {}): ',' | ';' =>
   rosterTable(saved, layout) !== null && separatorOf(saved) === ';' ? ';' : ',';
 
-const firstText = ({ cells }: Row): string => cells.find(Boolean) ?? '';
+const firstText = ({ cells }: SheetRow): string => cells.find(Boolean) ?? '';
 
 const isPointsLabel = (cell: string): boolean =>
   ['points', 'maximum'].includes(meaningOf(cell) ?? '');
@@ -104,17 +110,17 @@ function isStudent({ person: { name, email, id } }: PersonRow): boolean {
 }
 
 /** Returns null if the roster is a list. A list becomes a table once the teacher specifies columns or a header. */
-export function rosterTable(text: string, layout: Layout = {}): RosterTable | null {
+export function rosterTable(text: string, layout: RosterLayout = {}): RosterTable | null {
   const isSaid = layout.hasHeader === true || (layout.nameColumns?.length ?? 0) > 0;
   return isSaid || isTable(visible(text), readTable(visible(text))) ? asTable(text, layout) : null;
 }
 
 /** Reads any roster as a table, even one that looks like a list. */
-export function asTable(text: string, { nameColumns, hasHeader }: Layout): RosterTable {
+export function asTable(text: string, { nameColumns, hasHeader }: RosterLayout): RosterTable {
   const rows = readTable(visible(text));
   const known = headerOf(rows);
   const found = known ?? guessHeader(rows) ?? (hasHeader ? (rows[0] ?? null) : null);
-  const table = tableOf(rows, hasHeader === false ? null : found);
+  const table = peopleTableOf(rows, hasHeader === false ? null : found);
   const isHeaderGuess = hasHeader === undefined && known === null;
   const header = table.header?.cells ?? [];
   const width = [header, ...table.body.map(({ cells }) => cells)].reduce(
@@ -170,7 +176,7 @@ const unquoted = (line: string): string =>
   /^"(?:[^"]|"")*"$/.test(line) ? line.slice(1, -1).replaceAll('""', '"') : line;
 
 function isSpellingOf(one: string, other: string): boolean {
-  const names = new Names();
+  const names = new NameIndex();
   names.add(one);
   return names.find(other).length > 0;
 }
@@ -180,7 +186,7 @@ export const accountOf = (owner: Person | null): string =>
   owner === null ? '' : owner.id || owner.email.toLowerCase();
 
 /** Lists everyone who handed something in. The sender reported by a platform takes priority over the name on the hand-in. */
-export function gatherRoster(entries: readonly Entry[]): Person[] {
+export function gatherRoster(entries: readonly GradeEntry[]): Person[] {
   const people = new Map<string, Person>();
   for (const { owner, by } of entries) {
     if (owner === null) continue;
@@ -203,7 +209,10 @@ export function gatherRoster(entries: readonly Entry[]): Person[] {
 }
 
 /** Treats an email's sender as a forwarder of signed hand-ins if they are not a student or sent several people's work. */
-export function settleMail(entries: readonly Entry[], people: readonly Person[]): readonly Entry[] {
+export function resolveForwarders(
+  entries: readonly GradeEntry[],
+  people: readonly Person[],
+): readonly GradeEntry[] {
   const addressOf = ({ email, name }: Person) => (email || name).toLowerCase();
   const signers = new Map<string, Set<string>>();
   for (const { owner, by } of entries)
@@ -230,13 +239,13 @@ function handlesOf({ id, ids = [], email, columns = [] }: Student): string[] {
 }
 
 /** All that the roster says about a student, with numbers and addresses first. */
-const marksOf = (student: Student): string[] =>
+const identifiersOf = (student: Student): string[] =>
   [...handlesOf(student), ...(student.columns ?? []).map(([, cell]) => cell)].filter(Boolean);
 
 export class Roster {
   /** Students who share a name get distinct keys: `Ann Lee`, `Ann Lee (2)`. */
   readonly students = new Map<string, Student>();
-  readonly names = new Names();
+  readonly names = new NameIndex();
   readonly #byEmail = new Map<string, string>();
   readonly #byId = new Map<string, string>();
 
@@ -285,9 +294,11 @@ export class Roster {
       .find(person.name)
       .flatMap((each) => (each === student ? [] : (this.students.get(each) ?? [])))
       .filter(({ name }) => name === person.name)
-      .map(marksOf);
+      .map(identifiersOf);
     if (others.length === 0) return student;
-    const mark = marksOf(person).find((each) => others.every((marks) => !marks.includes(each)));
+    const mark = identifiersOf(person).find((each) =>
+      others.every((marks) => !marks.includes(each)),
+    );
     return mark === undefined ? student : `${person.name} (${mark})`;
   }
 
@@ -304,7 +315,7 @@ export class Roster {
   }
 
   /** Returns the student who sent the entry, or null if that is uncertain. */
-  whose({ owner, by, path, place, forwarder }: Entry): string | null {
+  whose({ owner, by, path, place, forwarder }: GradeEntry): string | null {
     const signed = only(this.names.closest(by));
     if (owner === null) {
       if (forwarder !== undefined) return signed;

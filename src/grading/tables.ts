@@ -4,9 +4,9 @@ import { inEnglish, paragraph, t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
 import { fixWords } from '../puzzles/puzzle-words.ts';
 import { hasPoints, keyOf, pointsOf, revisionNumber, type Task } from './assignment.ts';
-import { concernNote, someOf } from './concern.ts';
+import { rowNoteWords, shortList } from './review-notes.ts';
 import {
-  briefWords,
+  diagnosisLabel,
   detailWords,
   goalWords,
   noteWords,
@@ -16,7 +16,7 @@ import {
 } from './diagnosis-words.ts';
 import { isRun, type Diagnosis } from './diagnosis.ts';
 import { guessWords, optionWords } from './experiment-work.ts';
-import { locationWords } from './files/place.ts';
+import { locationWords } from './files/location.ts';
 import { writeSpreadsheet, writeTable } from './files/table.ts';
 import {
   creditIn,
@@ -24,57 +24,57 @@ import {
   isMixed,
   scoreIn,
   solvedIn,
-  stateIn,
-  type Cell,
+  cellStatus,
+  type GradeCell,
   type Gradebook,
-  type Row,
+  type GradeRow,
 } from './gradebook.ts';
-import { taskTitle } from './own-rule.ts';
+import { taskTitle } from './custom-rule.ts';
 import { orderWords } from './puzzle-work.ts';
 
-function resultIn(cell: Cell): string {
-  const state = stateIn(cell);
+function resultIn(cell: GradeCell): string {
+  const state = cellStatus(cell);
   return state === 'missing' ? t('Missing') : STATE_WORDS[state]();
 }
 
 /** Describes a cell, as in `Solved: 5 actions; same run as Hugo Martin`. */
-export function cellWords(cell: Cell, short: Shorten): string {
+export function cellWords(cell: GradeCell, short: Shorten): string {
   const { best, same } = cell;
   const result = resultIn(cell);
   if (best === null) return result;
-  const brief = briefWords(best.diagnosis, short);
+  const label = diagnosisLabel(best.diagnosis, short);
   const detail = detailWords(best.diagnosis);
-  const details = detail === null ? brief : series([brief, detail]);
+  const details = detail === null ? label : series([label, detail]);
   if (same.count === 0) return t('{result}: {details}', { result, details });
-  const others = someOf(same.names, same.count);
+  const others = shortList(same.names, same.count);
   return t('{result}: {details}; same run as {others}', { result, details, others });
 }
 
-export function rowNote({ concerns, unknown }: Row, short: Shorten): string {
+export function rowNote({ concerns, unknown }: GradeRow, short: Shorten): string {
   const student = unknown?.suggestion ?? null;
   return paragraph([
-    ...concerns.map((concern) => concernNote(concern, short)),
+    ...concerns.map((note) => rowNoteWords(note, short)),
     student === null ? null : t('This may be {student}.', { student }),
   ]);
 }
 
 // Untranslated: programs find the columns by these names.
-function givenHeadings(task: Task): string[] {
+function responseHeadings(task: Task): string[] {
   const title = inEnglish(() => taskTitle(task));
   if (task.kind === 'puzzle') return [`${title} (order)`, `${title} (fix)`];
   return task.kind === 'experiment' ? [`${title} (guess)`, `${title} (answer)`] : [];
 }
 
-export const cellFor = ({ cells }: Row, task: Task): Cell | undefined =>
+export const cellFor = ({ cells }: GradeRow, task: Task): GradeCell | undefined =>
   cells.find((cell) => keyOf(cell.task) === keyOf(task));
 
 // Untranslated: programs find the column by this name. Only a table with several revisions has it.
 const revisionHeading = (book: Gradebook): string[] => (isMixed(book) ? ['revision'] : []);
 
-const revisionCell = (book: Gradebook, row: Row): string[] =>
+const revisionCell = (book: Gradebook, row: GradeRow): string[] =>
   revisionHeading(book).fill(hasWorkIn(row) ? `${revisionNumber(row.assignment)}` : '');
 
-function givenCells(row: Row, task: Task): string[] {
+function responseCells(row: GradeRow, task: Task): string[] {
   const best = cellFor(row, task)?.best;
   if (best?.diagnosis.kind === 'puzzle') {
     const { puzzle, order, fix } = best.diagnosis;
@@ -83,20 +83,20 @@ function givenCells(row: Row, task: Task): string[] {
       fix === null ? '' : fixWords(puzzle, fix),
     ];
   }
-  if (best?.diagnosis.kind !== 'experiment') return givenHeadings(task).fill('');
+  if (best?.diagnosis.kind !== 'experiment') return responseHeadings(task).fill('');
   const { experiment, guess, answer } = best.diagnosis;
   return [guessWords(experiment, guess), optionWords(experiment, answer)];
 }
 
 /** The points that a student earned, and those that were possible. */
-export function pointsIn({ cells }: Row): [earned: number, possible: number] {
+export function pointsIn({ cells }: GradeRow): [earned: number, possible: number] {
   const earned = cells.reduce((sum, cell) => sum + pointsOf(cell.task) * creditIn(cell), 0);
   const possible = cells.reduce((sum, { task }) => sum + pointsOf(task), 0);
   return [earned, possible];
 }
 
 /** Spreadsheets that use semicolons have a decimal comma. */
-function pointsCells(row: Row, separator: string): string[] {
+function pointsCells(row: GradeRow, separator: string): string[] {
   return pointsIn(row).map((points) =>
     `${Math.round(100 * points) / 100}`.replace('.', separator === ';' ? ',' : '.'),
   );
@@ -111,27 +111,27 @@ export function gradebookCsv(book: Gradebook, separator = ','): string {
   ];
   const isWeighted = revisions.some(hasPoints);
   // A task that the student's revision does not have gets empty cells, so that it cannot be taken for a zero.
-  const markCells = (cell: Cell | undefined): string[] =>
+  const markCells = (cell: GradeCell | undefined): string[] =>
     cell === undefined ? ['', ''] : [`${Math.round(100 * creditIn(cell))}`, cellWords(cell, short)];
   const listed = [...roster.students.values()].find((student) => student.columns?.length);
   const headings = listed?.columns?.map(([heading]) => heading) ?? [];
-  const rosterCells = ({ name, unknown }: Row): string[] => {
+  const rosterCells = ({ name, unknown }: GradeRow): string[] => {
     const student = unknown === null ? roster.students.get(name) : undefined;
     return headings.map((_, i) => student?.columns?.[i]?.[1] ?? '');
   };
   // The name column has `Ann Lee (2)` for a shared name, so the page's label goes into the note.
-  const labelNote = ({ name, unknown }: Row): string | null => {
+  const labelNote = ({ name, unknown }: GradeRow): string | null => {
     const label = unknown === null ? roster.labelOf(name) : name;
     return label === name ? null : t('This student is {label}.', { label });
   };
-  const lineOf = (row: Row): string[] => [
+  const lineOf = (row: GradeRow): string[] => [
     row.name,
     `${solvedIn(row)}`,
     `${scoreIn(row)}`,
     ...tasks.flatMap((task) => markCells(cellFor(row, task))),
     paragraph([rowNote(row, short) || null, labelNote(row)]),
     row.entries.map(locationWords).join('; '),
-    ...tasks.flatMap((task) => givenCells(row, task)),
+    ...tasks.flatMap((task) => responseCells(row, task)),
     ...(isWeighted ? pointsCells(row, separator) : []),
     ...revisionCell(book, row),
     ...rosterCells(row),
@@ -145,7 +145,7 @@ export function gradebookCsv(book: Gradebook, separator = ','): string {
     ...titles.flatMap((title) => [`${title} (%)`, title]),
     'note',
     'files',
-    ...tasks.flatMap(givenHeadings),
+    ...tasks.flatMap(responseHeadings),
     ...(isWeighted ? ['points', 'points possible'] : []),
     ...revisionHeading(book),
   ];
@@ -197,22 +197,22 @@ export function figuresOf(diagnosis: Diagnosis | undefined): string[] {
 /** The columns of a single challenge's table, and then the task. */
 export function resultsCsv(book: Gradebook): string {
   const { rows, waiting } = book;
-  const linesOf = (row: Row) =>
+  const linesOf = (row: GradeRow) =>
     row.cells.map((cell) => [...resultLine(row, cell), ...revisionCell(book, row)]);
   const lines = inEnglish(() => [...rows, ...waiting].flatMap(linesOf));
   return writeTable([[...COLUMNS, 'task', ...revisionHeading(book)], ...lines]);
 }
 
-function resultLine({ name, concerns }: Row, cell: Cell): string[] {
+function resultLine({ name, concerns }: GradeRow, cell: GradeCell): string[] {
   const { best, same, task } = cell;
   const undecided = concerns.filter(({ kind }) => kind === 'unknown' || kind === 'waiting');
   return [
     name,
     resultIn(cell),
     ...figuresOf(best?.diagnosis),
-    someOf(same.names, same.count),
+    shortList(same.names, same.count),
     paragraph([
-      ...undecided.map((concern) => concernNote(concern, String)),
+      ...undecided.map((note) => rowNoteWords(note, String)),
       best && noteWords(best.diagnosis),
     ]),
     best === null ? '' : locationWords(best.entry),
@@ -220,7 +220,7 @@ function resultLine({ name, concerns }: Row, cell: Cell): string[] {
   ];
 }
 
-export const handInsIn = (rows: readonly Row[]): number =>
+export const handInsIn = (rows: readonly GradeRow[]): number =>
   rows.reduce((sum, { entries }) => sum + entries.length, 0);
 
 export const handInCount = ({ rows, waiting }: Gradebook): number =>

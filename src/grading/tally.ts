@@ -2,12 +2,12 @@
 
 import { t } from '../language/translate.ts';
 import type { Task } from './assignment.ts';
-import type { Cell, Row } from './gradebook.ts';
-import type { Question } from './marks.ts';
+import type { GradeCell, GradeRow } from './gradebook.ts';
+import type { WordedQuestion } from './work-grader.ts';
 import { cellFor } from './tables.ts';
 
 /** An answer is the id of an option, or null for “Show me the answer”. */
-export type Answer = string | null;
+export type ChosenOption = string | null;
 
 export interface TallyLine {
   readonly text: string;
@@ -18,14 +18,18 @@ export interface TallyLine {
 }
 
 /** The best work of each student on a task, so that several hand-ins from one student count once. */
-export const bestOn = (rows: readonly Row[], task: Task): NonNullable<Cell['best']>[] =>
+export const bestOn = (rows: readonly GradeRow[], task: Task): NonNullable<GradeCell['best']>[] =>
   rows.flatMap((row) => cellFor(row, task)?.best ?? []);
 
 /**
  * One answer for each student who gave one. Copied hand-ins do not count. An answer to an earlier revision of a lesson
  * counts only if the question still offers it, and still has the same right answer.
  */
-export function answersTo(rows: readonly Row[], task: Task, question: Question): Answer[] {
+export function answersTo(
+  rows: readonly GradeRow[],
+  task: Task,
+  question: WordedQuestion,
+): ChosenOption[] {
   const { id, options, right } = question;
   const given = bestOn(rows, task).flatMap(({ diagnosis }) => {
     if (diagnosis.kind === 'experiment') return diagnosis.answer ?? [];
@@ -40,8 +44,8 @@ export function answersTo(rows: readonly Row[], task: Task, question: Question):
 /** One line for each option. A lesson also offers “Show me the answer”. */
 export function tallyLines(
   task: Task,
-  { options, right }: Question,
-  answers: readonly Answer[],
+  { options, right }: WordedQuestion,
+  answers: readonly ChosenOption[],
 ): TallyLine[] {
   const unsure = task.kind === 'lesson' ? [{ id: null, text: t('Show me the answer') }] : [];
   return [...options, ...unsure].map(({ id, text }) => ({
@@ -53,9 +57,9 @@ export function tallyLines(
 
 /** The gradebook's tally also has a line for the students who gave no answer. */
 export function tallyOf(
-  { rows }: { readonly rows: readonly Row[] },
+  { rows }: { readonly rows: readonly GradeRow[] },
   task: Task,
-  question: Question,
+  question: WordedQuestion,
 ): TallyLine[] {
   const answers = answersTo(rows, task, question);
   const assigned = rows.filter((row) => cellFor(row, task) !== undefined);

@@ -3,11 +3,11 @@
 //   https://…/?by=Mia%20Park#w=1.<the same JSON as in the file, deflated, base64url>.<checksum>
 
 import * as v from 'valibot';
-import type { Guess } from '../experiments/experiment.ts';
+import type { CurveGuess } from '../experiments/experiment.ts';
 import { COLUMNS_MAX } from '../experiments/limits.ts';
 import { t } from '../language/translate.ts';
 import { readBody, writeBody } from '../lab/recording/link-body.ts';
-import { MADE_MAX, type Moment } from '../lab/recording/moment-link.ts';
+import { SHARED_LINK_MAX, type LinkedMoment } from '../lab/recording/moment-link.ts';
 import {
   canonicalJson,
   HASH,
@@ -16,7 +16,7 @@ import {
   type Read,
 } from '../lab/recording/recording-format.ts';
 import { PuzzleFixSchema, type PuzzleAnswer } from '../puzzles/puzzle.ts';
-import { reading, unread, type Reading } from './files/unread.ts';
+import { tryRead, readFailure, type SubmissionRead } from './files/read-failure.ts';
 import { NAME_MAX, type HandIn } from './hand-in.ts';
 
 const WORK_FORMAT = 'loom-work/1';
@@ -31,10 +31,10 @@ export interface RunWork {
   /** The challenge's revision, computed with its default seed. */
   readonly revision: string | null;
   readonly hints: number | null;
-  readonly moment: Moment;
+  readonly moment: LinkedMoment;
 }
 
-export interface RuleWork {
+export interface RuleSubmission {
   readonly kind: 'rule';
   readonly text: string;
   readonly tries: number;
@@ -50,7 +50,7 @@ export interface LessonWork {
 
 export interface ExperimentWork {
   readonly kind: 'experiment';
-  readonly guess: Guess;
+  readonly guess: CurveGuess;
   /** The id of the first option that the student chose, or null if there is none yet. */
   readonly answer: string | null;
 }
@@ -66,9 +66,15 @@ interface DamagedWork {
   readonly recording: unknown;
 }
 
-export type TaskWork = RunWork | RuleWork | LessonWork | ExperimentWork | PuzzleWork | DamagedWork;
+export type TaskWork =
+  | RunWork
+  | RuleSubmission
+  | LessonWork
+  | ExperimentWork
+  | PuzzleWork
+  | DamagedWork;
 
-export interface Work {
+export interface StudentWork {
   /** The assignment's id, or null for the hand-in of a single challenge. */
   readonly assignment: string | null;
   /** The assignment's revision. Absent for the first revision. */
@@ -78,26 +84,26 @@ export interface Work {
   readonly tasks: Readonly<Record<string, TaskWork>>;
 }
 
-export const workData = (work: Work): object => ({
+export const workData = (work: StudentWork): object => ({
   format: work.revision === undefined ? WORK_FORMAT : REVISED_FORMAT,
   ...work,
 });
 
-export const writeWork = (work: Work): string => canonicalJson(workData(work));
+export const writeWork = (work: StudentWork): string => canonicalJson(workData(work));
 
 /** The name is repeated before the `#`, so that a truncated link still identifies its sender. */
-export function writeWorkLink(work: Work): Read<{ readonly rest: string }> {
+export function writeWorkLink(work: StudentWork): Read<{ readonly rest: string }> {
   const by = encodeURIComponent(tidyName(work.by)).replaceAll(
     /['()!*.]/g,
     (sign) => `%${sign.charCodeAt(0).toString(16)}`,
   );
   const rest = `?by=${by}${WORK_MARK}${writeBody(writeWork(work))}`;
-  return rest.length <= MADE_MAX
+  return rest.length <= SHARED_LINK_MAX
     ? { ok: true, rest }
     : refuse(
         t(
           'This link would have {length} characters, and many programs cut off links longer than {most}. Save a file and hand that in.',
-          { length: rest.length, most: MADE_MAX },
+          { length: rest.length, most: SHARED_LINK_MAX },
         ),
       );
 }
@@ -148,11 +154,11 @@ export const tidyName = (name: string): string =>
     .trim();
 
 /** Never throws for bad input. */
-export function readWork(data: unknown): Reading<{ readonly work: Work }> {
+export function readWork(data: unknown): SubmissionRead<{ readonly work: StudentWork }> {
   const checked = v.safeParse(Schema, data);
   if (!checked.success) {
     const format = (data as { readonly format?: unknown } | null)?.format;
-    return unread('damaged', () =>
+    return readFailure('damaged', () =>
       typeof format === 'string' && !FORMATS.includes(format) && format.startsWith('loom-work/')
         ? t('A newer version of Loom made this hand-in. Open it with that version.')
         : t('This hand-in is damaged. Ask for it again.'),
@@ -176,8 +182,8 @@ function readTask(data: unknown): TaskWork {
 }
 
 /** Parses the part of a link after `#w=`. */
-export function readWorkBody(body: string): Reading<{ readonly work: Work }> {
-  const read = reading(() => readBody(body, 'hand-in'));
+export function readWorkBody(body: string): SubmissionRead<{ readonly work: StudentWork }> {
+  const read = tryRead(() => readBody(body, 'hand-in'));
   return read.ok ? readWork(read.content) : read;
 }
 
@@ -185,7 +191,7 @@ export function readWorkBody(body: string): Reading<{ readonly work: Work }> {
 export function workOfHandIn(
   { by, revision = null, hints, moment }: HandIn,
   ids: readonly string[],
-): Work {
+): StudentWork {
   const run = { kind: 'challenge', revision, hints, moment } as const;
   const tasks = Object.fromEntries(ids.map((id) => [`challenge:${id}`, run]));
   return { assignment: null, by, tasks };

@@ -2,16 +2,16 @@ import { describe, expect, test } from 'vitest';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import { replay } from '../sim/replay.ts';
-import { leaderOf } from '../projections/topics/cluster/questions.ts';
-import type { Lab } from './lab.ts';
+import { leaderOf } from '../projections/topics/cluster/selectors.ts';
+import type { ClusterLab } from './lab.ts';
 import { readRecording } from './recording/recording-format.ts';
-import { startInMemory } from './in-memory.ts';
+import { startInMemory } from './in-memory/in-memory.ts';
 
-const labOf = (seed = 7, cluster: Partial<ClusterConfig> = {}): Promise<Lab> =>
+const labOf = (seed = 7, cluster: Partial<ClusterConfig> = {}): Promise<ClusterLab> =>
   startInMemory({ seed, cluster });
 
 /** Runs lines that must be accepted. */
-async function runAll(lab: Lab, lines: readonly string[]): Promise<void> {
+async function runAll(lab: ClusterLab, lines: readonly string[]): Promise<void> {
   for (const line of lines) expect(await lab.run(line), line).toMatchObject({ ok: true });
 }
 

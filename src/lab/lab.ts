@@ -1,16 +1,16 @@
-// The lab, the only interface to a running cluster. It adds console lines and shareable links to lab-core.ts.
+// The lab, the only interface to a running cluster. It adds console lines and shareable links to core/lab-core.ts.
 
 import type { Cut } from '../sim/replay.ts';
-import { LabCore, type LabOptions } from './lab-core.ts';
-import * as labParts from './lab-parts.ts';
-import { linkToNow, linkToPast } from './links.ts';
+import { LabCore, type LabOptions } from './core/lab-core.ts';
+import * as labParts from './core/deferred-parts.ts';
+import { linkToNow, linkToPast } from './core/create-link.ts';
 import type { LinkMade } from './recording/moment-link.ts';
 import { runLine, runSetupLine } from './run-line.ts';
 import type { RunAnswer } from './verbs/answers.ts';
 
-export type { LabOptions, Linking } from './lab-core.ts';
+export type { LabOptions, LinkProgress } from './core/lab-core.ts';
 
-export class Lab extends LabCore {
+export class ClusterLab extends LabCore {
   constructor(options: LabOptions) {
     super(options, () => labParts);
   }

@@ -7,18 +7,18 @@ import { isInTransaction } from '../projections/explanations/actions/obstacles.t
 import { newestUndo } from '../projections/fold/undo.ts';
 import { readLine } from './console/console.ts';
 import { nothingToUndo } from './histories/history.ts';
-import { beyond, runWish } from './run-wish.ts';
+import { refuseIfForbidden, runTry } from './try/run-try.ts';
 import type { RunAnswer, StepAnswer } from './verbs/answers.ts';
 import { printCommand } from './commands/print-command.ts';
 import { helpText } from './console/all.ts';
 import { lineRefused } from './verbs/refusals.ts';
-import type { Action } from './verbs/verb.ts';
-import type { LabCore } from './lab-core.ts';
-import { linkToNow, linkToPast } from './links.ts';
-import { beginSettle } from './settle.ts';
+import type { LineAction } from './verbs/verb.ts';
+import type { LabCore } from './core/lab-core.ts';
+import { linkToNow, linkToPast } from './core/create-link.ts';
+import { beginSettle } from './core/settle.ts';
 import { WITHIN } from './conditions/goal.ts';
 import type { Micros } from '../tikv/ids.ts';
-import { answered, type Begun } from './waits.ts';
+import { answered, type StartedCall } from './core/waits.ts';
 import type { Allowance } from './commands/allowance.ts';
 import { whyStartForbidden } from './console/forbidden.ts';
 import { advice } from '../projections/topics/wording/advice.ts';
@@ -48,7 +48,7 @@ export function beginLine(
   lab: LabCore,
   line: unknown,
   allowance?: Allowance,
-): Begun<RunAnswer> | Promise<Begun<RunAnswer>> {
+): StartedCall<RunAnswer> | Promise<StartedCall<RunAnswer>> {
   if (typeof line !== 'string')
     return answered(
       lab.refuse('bad-line', t('A console line must be a string, such as `kill s1`.')),
@@ -69,7 +69,7 @@ export function beginLine(
   return actWithNotes(lab, action, read, allowance).then(answered);
 }
 
-type ActionNow = Exclude<Action, { type: 'wait' | 'until' | 'settle' | 'step' }>;
+type ActionNow = Exclude<LineAction, { type: 'wait' | 'until' | 'settle' | 'step' }>;
 
 async function actWithNotes(
   lab: LabCore,
@@ -114,7 +114,7 @@ async function act(lab: LabCore, action: ActionNow, allowance?: Allowance): Prom
     case 'inside':
     case 'compare':
     case 'what-if':
-      return (await import('./explain.ts')).explain(lab, action);
+      return (await import('./explain/explain.ts')).runExplainAction(lab, action);
     case 'pace':
       return lab.isPaced
         ? { ok: true, kind: 'pace', pace: action.pace, at }
@@ -131,7 +131,7 @@ async function act(lab: LabCore, action: ActionNow, allowance?: Allowance): Prom
       return { ok: true, kind: 'link', fragment, moment: made.at / 1000, at: lab.now() };
     }
     case 'try':
-      return runWish(lab, action.wish, allowance);
+      return runTry(lab, action.request, allowance);
     case 'undo':
       return undo(lab, allowance);
     case 'histories': {
@@ -142,7 +142,7 @@ async function act(lab: LabCore, action: ActionNow, allowance?: Allowance): Prom
       return { ok: true, kind: 'text', text: done.text, at: lab.now() };
     }
     case 'command':
-      return beyond(lab, allowance, [action.command]) ?? lab.give(action.command);
+      return refuseIfForbidden(lab, allowance, [action.command]) ?? lab.give(action.command);
   }
 }
 
@@ -151,14 +151,17 @@ const timeAnswer = (lab: LabCore, isCanceled: boolean): RunAnswer =>
     ? lab.refuse('canceled', t('You stopped waiting.'))
     : { ok: true, kind: 'time', at: lab.now() };
 
-function beginWait(lab: LabCore, { for: micros }: Action & { type: 'wait' }): Begun<RunAnswer> {
+function beginWait(
+  lab: LabCore,
+  { for: micros }: LineAction & { type: 'wait' },
+): StartedCall<RunAnswer> {
   if (lab.conductor.now + micros <= TIME_MAX)
     return { type: 'duration', micros, answer: (isCanceled) => timeAnswer(lab, isCanceled) };
   const reason = t('A cluster can run for 300 days of virtual time. Continue in a new cluster.');
   return answered(lab.refuse('time-limit', reason));
 }
 
-async function beginSettleLine(lab: LabCore, within: Micros): Promise<Begun<RunAnswer>> {
+async function beginSettleLine(lab: LabCore, within: Micros): Promise<StartedCall<RunAnswer>> {
   const { notSettledWords } = await import('../projections/explanations/narrator/unsettled.ts');
   return beginSettle(lab, { within }, (end) =>
     end === 'timed-out'
@@ -169,8 +172,8 @@ async function beginSettleLine(lab: LabCore, within: Micros): Promise<Begun<RunA
 
 async function beginStep(
   lab: LabCore,
-  { stopsBefore }: Action & { type: 'step' },
-): Promise<Begun<RunAnswer>> {
+  { stopsBefore }: LineAction & { type: 'step' },
+): Promise<StartedCall<RunAnswer>> {
   if (stopsBefore && lab.upstream !== null)
     return answered(
       lab.refuse('bad-line', t('This tab follows a playground’s clock. Leave out --before.')),
@@ -201,11 +204,11 @@ async function undo(lab: LabCore, allowance?: Allowance): Promise<RunAnswer> {
   if (step.why !== null)
     return lab.refuse('cannot-undo', irreversibleWords(step.why, line, lab.world));
   const back = step.back.slice(step.done);
-  const refused = beyond(lab, allowance, back);
+  const refused = refuseIfForbidden(lab, allowance, back);
   if (refused !== null) return refused;
   for (const command of back) {
-    const given = await lab.give(command);
-    if (!given.ok) return given;
+    const issued = await lab.give(command);
+    if (!issued.ok) return issued;
   }
   const undone = t('Undone: {line}', { line });
   const text = `${undone}\n${back.map(printCommand).join('\n')}`;

@@ -5,18 +5,18 @@ import { languageNow } from './translate.ts';
 import { translatedText } from './texts.ts';
 
 /** A plain string does not name its language. Otherwise the keys are language codes, such as `en` and `zh`. */
-export type Text = string | Translations;
+export type LocalizedText = string | Translations;
 
 type Translations = { readonly [language: string]: string };
 
 const baseOf = (code: string): string => code.split('-')[0] ?? code;
 
 /** The codes are sorted because a link sorts them, and it must display the same language as its file. */
-const codesOf = (text: Text): string[] =>
+const codesOf = (text: LocalizedText): string[] =>
   typeof text === 'string' ? [] : Object.keys(text).toSorted();
 
 /** Finds the best language code for a locale. For example, `zh-Hans` falls back to `zh`, and then to `zh-CN`. */
-export function codeFor(text: Text, locale: string): string | undefined {
+export function codeFor(text: LocalizedText, locale: string): string | undefined {
   const codes = codesOf(text);
   return codes.includes(locale) ? locale : codes.find((code) => baseOf(code) === baseOf(locale));
 }
@@ -25,13 +25,13 @@ const shownCode = (text: Translations, locale: string): string =>
   codeFor(text, locale) ?? codeFor(text, 'en') ?? codesOf(text)[0] ?? 'en';
 
 /** The text in the reader's language, or else in English, or else in a language that it has. */
-export const inLanguage = (text: Text, locale = languageNow().locale): string =>
+export const inLanguage = (text: LocalizedText, locale = languageNow().locale): string =>
   typeof text === 'string' ? text : (text[shownCode(text, locale)] ?? '');
 
 /** Returns the same text for every user, for uses such as file names. */
-export const mainText = (text: Text): string => inLanguage(text, 'en');
+export const mainText = (text: LocalizedText): string => inLanguage(text, 'en');
 
-export const languagesOf = (texts: readonly Text[]): string[] => [
+export const languagesOf = (texts: readonly LocalizedText[]): string[] => [
   ...new Set(texts.flatMap(codesOf)),
 ];
 
@@ -39,18 +39,22 @@ export const languagesOf = (texts: readonly Text[]): string[] => [
 const originalId = (id: string): string => /^my-(.+?)(?:-older-\d+)?$/.exec(id)?.[1] ?? id;
 
 /** Like `inLanguage`, but falls back to Loom's translation if the text is built in and the author gave none. */
-export function ownedText(kind: 'scene' | 'experiment' | 'puzzle', id: string, text: Text): string {
+export function ownedText(
+  kind: 'scene' | 'experiment' | 'puzzle',
+  id: string,
+  text: LocalizedText,
+): string {
   const words = inLanguage(text);
   const isTranslated = codeFor(text, languageNow().locale) !== undefined;
   return isTranslated ? words : translatedText(`${kind}:${originalId(id)}`, words);
 }
 
 /** A form shows one language of a text, so typing replaces only that one. */
-export const retyped = (text: Text, typed: string): Text =>
+export const retyped = (text: LocalizedText, typed: string): LocalizedText =>
   typeof text === 'string' ? typed : { ...text, [shownCode(text, languageNow().locale)]: typed };
 
 /** Leaves out the languages that are blank. Returns null if all are. */
-export function trimmed(text: Text): Text | null {
+export function trimmed(text: LocalizedText): LocalizedText | null {
   if (typeof text === 'string') return text.trim() || null;
   const filled = Object.entries(text)
     .map(([code, words]) => [code, words.trim()] as const)
@@ -59,7 +63,7 @@ export function trimmed(text: Text): Text | null {
 }
 
 /** Whether stored data is a text. */
-export const isText = (data: unknown): data is Text =>
+export const isText = (data: unknown): data is LocalizedText =>
   typeof data === 'string' ||
   (typeof data === 'object' &&
     data !== null &&

@@ -20,10 +20,10 @@ const CODE_LETTER = 60;
 /** Estimates for characters that drawings often use. Inter draws them in Chinese text too, because it comes first. */
 const SPECIAL: Readonly<Record<string, number>> = { '·': 29, '’': 26, '…': 88, '“': 45, '”': 45 };
 
-type Face = 'text' | 'code';
+type FontKind = 'text' | 'code';
 
 /** Returns a character's advance in hundredths of an em, or null if it cannot tell yet. */
-export type Measurer = (char: string, face: Face) => number | null;
+export type Measurer = (char: string, font: FontKind) => number | null;
 
 let measurer: Measurer | null = null;
 const measured = { text: new Map<string, number>(), code: new Map<string, number>() };
@@ -35,14 +35,14 @@ export function measureWith(next: Measurer | null): void {
   measured.code.clear();
 }
 
-function advanceBeyondTable(char: string, face: Face): number {
-  const advance = measured[face].get(char) ?? measurer?.(char, face) ?? null;
+function advanceBeyondTable(char: string, font: FontKind): number {
+  const advance = measured[font].get(char) ?? measurer?.(char, font) ?? null;
   if (advance !== null) {
-    measured[face].set(char, advance);
+    measured[font].set(char, advance);
     return advance;
   }
   if (WIDE.test(char)) return SQUARE;
-  return face === 'text' ? (SPECIAL[char] ?? OTHER) : CODE_LETTER * char.length;
+  return font === 'text' ? (SPECIAL[char] ?? OTHER) : CODE_LETTER * char.length;
 }
 
 /** Returns the width of `text` in pixels at font size `size`. Bold is a few percent wider. */
@@ -56,13 +56,13 @@ export function textWidth(text: string, size: number, bold = false): number {
 }
 
 /** Wraps text into lines no wider than `maxWidth`, unless a single word is wider. */
-export function wrapped(text: string, size: number, room: number): string[] {
+export function wrapped(text: string, size: number, maxWidth: number): string[] {
   const lines: string[] = [];
   let line = '';
   for (const word of text.split(' '))
     for (const [i, piece] of unbreakablePieces(word).entries()) {
       const longer = line === '' || i > 0 ? line + piece : `${line} ${piece}`;
-      if (line !== '' && textWidth(longer, size) > room) {
+      if (line !== '' && textWidth(longer, size) > maxWidth) {
         lines.push(line);
         line = piece;
       } else line = longer;
@@ -101,25 +101,25 @@ export function clippedToLetters(text: string, most: number): string {
 }
 
 /** Truncates the text with an ellipsis if it is wider than `maxWidth`. */
-export function clippedTo(text: string, size: number, room: number, bold = false): string {
-  if (textWidth(text, size, bold) <= room) return text;
+export function clippedTo(text: string, size: number, maxWidth: number, bold = false): string {
+  if (textWidth(text, size, bold) <= maxWidth) return text;
   let kept = text.length - 1;
-  while (kept > 1 && textWidth(`${text.slice(0, kept)}…`, size, bold) > room) kept--;
+  while (kept > 1 && textWidth(`${text.slice(0, kept)}…`, size, bold) > maxWidth) kept--;
   return `${text.slice(0, cutsAround(text, kept).before)}…`;
 }
 
 /** The first of several wordings that fits in bold type, or else the last. */
-export const fitting = (wordings: readonly string[], size: number, room: number): string =>
-  wordings.find((words) => textWidth(words, size, true) <= room) ?? wordings.at(-1) ?? '';
+export const fitting = (wordings: readonly string[], size: number, maxWidth: number): string =>
+  wordings.find((words) => textWidth(words, size, true) <= maxWidth) ?? wordings.at(-1) ?? '';
 
 /** The first wording that fits in bold type, as large as it can be. If none fits, the last is cut short. */
 export function fitted(
   wordings: readonly string[],
   [least, most]: readonly [number, number],
-  room: number,
+  maxWidth: number,
 ): { text: string; size: number } {
-  const text = fitting(wordings, least, room);
+  const text = fitting(wordings, least, maxWidth);
   if (text === '') return { text, size: least };
-  const size = Math.max(least, Math.floor(Math.min(most, room / textWidth(text, 1, true))));
-  return { text: clippedTo(text, least, room, true), size };
+  const size = Math.max(least, Math.floor(Math.min(most, maxWidth / textWidth(text, 1, true))));
+  return { text: clippedTo(text, least, maxWidth, true), size };
 }

@@ -26,7 +26,7 @@ type Translation = string | MessageFormatElement[];
 type Value = string | number | boolean;
 
 /** A segment of a sentence with a single text style. */
-export interface Part {
+export interface TextPart {
   readonly text: string;
   readonly tone: 'plain' | 'strong' | 'muted';
 }
@@ -117,17 +117,17 @@ export function t(message: string, values?: Readonly<Record<string, Value>>): st
 }
 
 /** Translates a `Phrase`, which is an unformatted message from a lower layer. */
-export function worded({ message, values }: Phrase): string {
+export function translatePhrase({ message, values }: Phrase): string {
   const words = Object.entries(values).map(([name, value]) => [
     name,
-    typeof value === 'object' ? worded(value) : value,
+    typeof value === 'object' ? translatePhrase(value) : value,
   ]);
   return t(message, Object.fromEntries(words));
 }
 
-type Chunk = string | Part | readonly Chunk[];
+type Chunk = string | TextPart | readonly Chunk[];
 
-function partsIn(chunk: Chunk, tone: Part['tone']): Part[] {
+function partsIn(chunk: Chunk, tone: TextPart['tone']): TextPart[] {
   if (typeof chunk === 'string') return chunk === '' ? [] : [{ text: chunk, tone }];
   if ('text' in chunk) return [chunk.tone === 'plain' ? { text: chunk.text, tone } : chunk];
   return chunk.flatMap((inner) => partsIn(inner, tone));
@@ -141,8 +141,8 @@ const TAGS = {
 /** The same as `t`, for a message with `<strong>` or `<muted>` in it. */
 export function rich(
   message: string,
-  values?: Readonly<Record<string, Value | readonly Part[]>>,
-): Part[] {
+  values?: Readonly<Record<string, Value | readonly TextPart[]>>,
+): TextPart[] {
   return partsIn(parsed(message, true).format({ ...values, ...TAGS }) as Chunk, 'plain');
 }
 

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { questionCount } from '../grading/assignment.ts';
 import { lessonRevisionOf, revisionOfQuestions } from '../grading/lesson-revision.ts';
-import { questionsOf, type PlayedQuestion } from '../grading/marks.ts';
+import { questionsOf, type PlayedQuestion } from '../grading/work-grader.ts';
 import { answerKeysOf } from './answer-keys.ts';
 import { LIBRARY } from './library.ts';
 

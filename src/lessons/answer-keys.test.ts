@@ -6,7 +6,7 @@ import { digestOf } from '../base/hash.ts';
 import { ASSIGNMENT_FORMAT, readAssignment, type Library } from '../grading/assignment.ts';
 import { scoreIn } from '../grading/gradebook.ts';
 import { lessonRevisionOf, withAnswers } from '../grading/lesson-revision.ts';
-import { emptySheet, packSheet, unpackSheet, withWork } from '../grading/sheet.ts';
+import { emptySheet, packSheet, unpackSheet, withWork } from '../grading/score-sheet.ts';
 import { resultsCsv } from '../grading/tables.ts';
 import { writeWork, type LessonWork } from '../grading/work.ts';
 import type { Scene } from '../scenes/scene-format.ts';

@@ -4,10 +4,10 @@
 import type { AnswerKey } from '../grading/lesson-revision.ts';
 
 /** Maps the step id of each question to the ids of its options, with the correct one first. */
-export type KeyRow = readonly [lesson: string, questions: Readonly<Record<string, string>>];
+export type AnswerKeyRow = readonly [lesson: string, questions: Readonly<Record<string, string>>];
 
 // Untranslated: these are ids.
-export const KEY_ROWS: readonly KeyRow[] = [
+export const KEY_ROWS: readonly AnswerKeyRow[] = [
   // The keys of release d10de5c5, whose hand-ins do not record a revision.
   ['away-for-long', { returns: 'snapshot entries' }],
   ['case-lost-write', { who: 'disk vote majority' }],

@@ -1,7 +1,7 @@
 // The English texts of the built-in lessons, experiments and puzzles, which a language's file translates under `texts`.
 
 import { textsOfExperiment } from '../experiments/experiment-file.ts';
-import { mainText, type Text } from '../language/authored.ts';
+import { mainText, type LocalizedText } from '../language/authored.ts';
 import { textsOfScene } from '../scenes/scene-texts.ts';
 import { PUZZLES, textsOfPuzzle } from '../puzzles/built-in.ts';
 import { EXPERIMENT_SOURCES } from './experiments/sources.ts';
@@ -11,7 +11,7 @@ import { LIBRARY } from './library.ts';
 const hasWords = (text: string): boolean =>
   /[a-z]/.test(text.replaceAll(/\{\{.*?\}\}/g, '')) && !/^https?:/.test(text);
 
-const toTranslate = (texts: readonly Text[]): string[] => [
+const toTranslate = (texts: readonly LocalizedText[]): string[] => [
   ...new Set(texts.map(mainText).filter(hasWords)),
 ];
 

@@ -3,7 +3,7 @@
 
 import { assert, expect, test } from 'vitest';
 import { checkScene } from '../scenes/check-scene.ts';
-import { readSceneText, writeSceneText } from '../scenes/scene-text.ts';
+import { readSceneText, writeSceneText } from '../scenes/scene-yaml.ts';
 import { CHALLENGES, SCRIPTED } from './catalogue.ts';
 import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
 

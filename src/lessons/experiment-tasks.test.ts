@@ -12,20 +12,20 @@ import {
   type AssignmentRead,
 } from '../grading/assignment.ts';
 import type { ExperimentTask } from '../grading/experiment-task.ts';
-import { givenIn, standingOn, withGiven } from '../grading/experiment-work.ts';
+import { responseIn, progressOn, withResponse } from '../grading/experiment-work.ts';
 import { readTable } from '../grading/files/table.ts';
-import { checkTask } from '../grading/judges.ts';
-import { questionOf } from '../grading/marks.ts';
-import { emptySheet, packSheet, scoreOf, unpackSheet, withWork } from '../grading/sheet.ts';
+import { checkTask } from '../grading/task-judges.ts';
+import { questionOf } from '../grading/work-grader.ts';
+import { emptySheet, packSheet, scoreOf, unpackSheet, withWork } from '../grading/score-sheet.ts';
 import { gradebookCsv, resultsCsv } from '../grading/tables.ts';
 import { tallyOf } from '../grading/tally.ts';
-import { writeWork, type Work } from '../grading/work.ts';
+import { writeWork, type StudentWork } from '../grading/work.ts';
 import { assignmentWith, linkOf } from '../testing/fixtures/class.ts';
 import { graded, markerOf } from '../testing/fixtures/graded.ts';
-import { OWN_EXPERIMENT } from '../testing/fixtures/own-experiment.ts';
+import { CUSTOM_EXPERIMENT } from '../testing/fixtures/custom-experiment.ts';
 import { LIBRARY } from './library.ts';
 
-const week = assignmentWith([{ experiment: OWN_EXPERIMENT }]);
+const week = assignmentWith([{ experiment: CUSTOM_EXPERIMENT }]);
 const KEY = 'experiment:voters';
 
 const taskOf = ({ tasks }: Assignment): ExperimentTask => tasks[0] as ExperimentTask;
@@ -42,7 +42,7 @@ function reading(experiment: string, mine = ''): AssignmentRead {
 }
 
 const textWith = (changes: object): string =>
-  writeExperimentText({ file: { ...OWN_EXPERIMENT, ...changes } });
+  writeExperimentText({ file: { ...CUSTOM_EXPERIMENT, ...changes } });
 
 const reasonOf = (read: AssignmentRead): string => (read.ok ? '' : read.reason);
 
@@ -68,7 +68,7 @@ test('a teacher’s file is taken into the assignment, which reads back whole', 
   expect(opened(reading('mine.yaml', textWith({})))).toEqual(week);
   const both = assignmentWith([
     { experiment: 'Replicas', points: 2 },
-    { experiment: OWN_EXPERIMENT, answers: 'shown' },
+    { experiment: CUSTOM_EXPERIMENT, answers: 'shown' },
   ]);
   expect(writeAssignmentText(both)).toContain('- experiment: replicas\n');
   expect(opened(readAssignmentText(writeAssignmentText(both), LIBRARY))).toEqual(both);
@@ -90,7 +90,7 @@ test('other mistakes are named with their place', async () => {
   );
   const cut = writeAssignmentText(week).replace("leader('r1') != null", "! leader('r1')");
   expect(reasonOf(readAssignmentText(cut, LIBRARY))).toMatch(/^Line \d+.*quotes/);
-  const script = [{ until: '1ms', expect: '$stores == 1' }, ...OWN_EXPERIMENT.script];
+  const script = [{ until: '1ms', expect: '$stores == 1' }, ...CUSTOM_EXPERIMENT.script];
   const failing = opened(reading('mine.yaml', textWith({ script })));
   expect(await checkTask(week, taskOf(failing))).toEqual([
     { ok: false, says: expect.stringContaining('$stores = 3 and seed 1 failed') },
@@ -109,23 +109,23 @@ test('students get no conclusion or note, and the answer only where their page s
 
 test('a sheet keeps the first guess and answer, also through a learning platform', () => {
   const { experiment } = taskOf(week);
-  const guessed = withGiven(experiment, undefined, { guess: [0.5, 9] });
-  const right = withGiven(experiment, guessed, { guess: [1, 3], answer: 'all' });
-  const wrong = withGiven(experiment, guessed, { answer: 'two' });
+  const guessed = withResponse(experiment, undefined, { guess: [0.5, 9] });
+  const right = withResponse(experiment, guessed, { guess: [1, 3], answer: 'all' });
+  const wrong = withResponse(experiment, guessed, { answer: 'two' });
   expect(right).toEqual({ kind: 'experiment', guess: [0.5, 9], answer: 'all' });
-  expect(withGiven(experiment, wrong, { answer: 'all' })).toEqual(wrong);
+  expect(withResponse(experiment, wrong, { answer: 'all' })).toEqual(wrong);
   const sheets = [guessed, wrong, right].map((work) =>
-    withWork(emptySheet(week, 'Bo'), KEY, work, standingOn(experiment, work)),
+    withWork(emptySheet(week, 'Bo'), KEY, work, progressOn(experiment, work)),
   );
   expect(sheets.map((sheet) => scoreOf(week, sheet))).toEqual([0, 0, 100]);
   expect(sheets.map((sheet) => unpackSheet(packSheet(sheet, 4096), null))).toEqual(sheets);
-  expect(standingOn(taskOf(studentsCopy(week)).experiment, wrong)).toEqual([1, 1]);
+  expect(progressOn(taskOf(studentsCopy(week)).experiment, wrong)).toEqual([1, 1]);
   const wider = opened(reading('mine.yaml', textWith({ vary: { $stores: [1, 3, 5] } })));
-  expect(givenIn(taskOf(wider).experiment, right)).toEqual({ guess: null, answer: 'all' });
+  expect(responseIn(taskOf(wider).experiment, right)).toEqual({ guess: null, answer: 'all' });
 });
 
 test('the answer is graded, and the guess only has to be there', async () => {
-  const workOf = (by: string, guess: number[], answer: string | null): Work => ({
+  const workOf = (by: string, guess: number[], answer: string | null): StudentWork => ({
     assignment: week.id,
     by,
     tasks: { [KEY]: { kind: 'experiment', guess, answer } },

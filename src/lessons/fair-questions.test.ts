@@ -1,7 +1,7 @@
 // Checks that an option's position, length, note or form does not give the answer away.
 
 import { describe, expect, test } from 'vitest';
-import { mainText, type Text } from '../language/authored.ts';
+import { mainText, type LocalizedText } from '../language/authored.ts';
 import {
   BY_NOTE,
   byLength,
@@ -13,8 +13,8 @@ import {
   PLACES,
   VISIBLE,
   WIDTHS,
-  type Question,
-  type Strategy,
+  type GuessableQuestion,
+  type GuessingStrategy,
 } from '../scenes/guessing.ts';
 import { answerKeysOf } from './answer-keys.ts';
 import { LIBRARY } from './library.ts';
@@ -28,7 +28,7 @@ type Texts = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
 interface Asked {
   readonly step: string;
-  readonly options: readonly { id: string; text: Text; note?: Text | null }[];
+  readonly options: readonly { id: string; text: LocalizedText; note?: LocalizedText | null }[];
   readonly answer: string | null | undefined;
 }
 
@@ -42,8 +42,8 @@ function askedIn(item: ItemPlace): Asked[] {
   );
 }
 
-function questionsIn(texts: Texts, item: ItemPlace): Question[] {
-  const shown = (text: Text): string =>
+function questionsIn(texts: Texts, item: ItemPlace): GuessableQuestion[] {
+  const shown = (text: LocalizedText): string =>
     texts[`${familyOf(item)}:${item.id}`]?.[mainText(text)] ?? mainText(text);
   return askedIn(item).map(({ step, options, answer }) => ({
     step,
@@ -56,22 +56,23 @@ function questionsIn(texts: Texts, item: ItemPlace): Question[] {
   }));
 }
 
-const questionsOf = (item: ItemPlace): Question[] => questionsIn({}, item);
+const questionsOf = (item: ItemPlace): GuessableQuestion[] => questionsIn({}, item);
 
 /** How many of the questions a strategy gets right, on average. */
-const hitsOf = (strategy: Strategy, questions: readonly Question[]): number =>
+const hitsOf = (strategy: GuessingStrategy, questions: readonly GuessableQuestion[]): number =>
   questions.reduce((sum, { options }) => sum + chanceOf(strategy, options), 0);
 
-const percentOf = (strategy: Strategy, questions: readonly Question[]): number =>
+const percentOf = (strategy: GuessingStrategy, questions: readonly GuessableQuestion[]): number =>
   (100 * hitsOf(strategy, questions)) / (questions.length || 1);
 
 /** Each task has the same weight, as in the gradebook. If a position does not exist, the student takes the last option. */
-function percentAt(place: number, tasks: readonly (readonly Question[])[]): number {
-  const strategy: Strategy = (options) => byPlace(Math.min(place, options.length - 1))(options);
+function percentAt(place: number, tasks: readonly (readonly GuessableQuestion[])[]): number {
+  const strategy: GuessingStrategy = (options) =>
+    byPlace(Math.min(place, options.length - 1))(options);
   return Math.round(tasks.reduce((sum, task) => sum + percentOf(strategy, task), 0) / tasks.length);
 }
 
-function expectAtMost(most: number, tasks: readonly (readonly Question[])[]): void {
+function expectAtMost(most: number, tasks: readonly (readonly GuessableQuestion[])[]): void {
   const percents = PLACES.map((place) => percentAt(place, tasks));
   expect(Math.max(...percents), `by place: ${percents.join(' ')}`).toBeLessThanOrEqual(most);
 }
@@ -93,23 +94,23 @@ const STRATEGIES = [
   })),
 ];
 
-const ANY_OPTION: Strategy = (options) => options;
+const ANY_OPTION: GuessingStrategy = (options) => options;
 
 const FIXED_PLACES = { first: byPlace(0), second: byPlace(1), last: byPlace(-1) };
 
-const HABITS: Readonly<Record<string, Strategy>> = {
+const HABITS: Readonly<Record<string, GuessingStrategy>> = {
   ...FIXED_PLACES,
   ...Object.fromEntries(
     WIDTHS.map((width, i) => [`longest ${i}`, byLength('longest', width, VISIBLE)]),
   ),
 };
 
-const bestPlaceHits = (questions: readonly Question[]): number =>
+const bestPlaceHits = (questions: readonly GuessableQuestion[]): number =>
   Math.max(...Object.values(FIXED_PLACES).map((strategy) => hitsOf(strategy, questions)));
 
 /** The same questions, with their right options in every combination of places. */
-const arrangementsOf = (questions: readonly Question[]): Question[][] =>
-  questions.reduce<Question[][]>(
+const arrangementsOf = (questions: readonly GuessableQuestion[]): GuessableQuestion[][] =>
+  questions.reduce<GuessableQuestion[][]>(
     (lists, question) =>
       lists.flatMap((list) =>
         question.options.map((_, right) => [
@@ -124,7 +125,7 @@ const arrangementsOf = (questions: readonly Question[]): Question[][] =>
   );
 
 /** A guessing strategy may beat chance by ten points. With few questions, it may instead reach the next whole question. */
-function habitsThatPay(questions: readonly Question[]): string[] {
+function winningStrategies(questions: readonly GuessableQuestion[]): string[] {
   const chance = hitsOf(ANY_OPTION, questions);
   const most = Math.max(Math.ceil(chance - 1e-9), chance + questions.length / 10);
   return Object.entries(HABITS).flatMap(([name, strategy]) => {
@@ -150,11 +151,11 @@ describe.each<[string, Texts]>([
 
   test.each(CHAPTERS)('no habit earns more than about chance in the chapter $id', (chapter) => {
     const items = ASKING.filter((item) => item.chapter === chapter);
-    const asked = (among: readonly ItemPlace[]): Question[] =>
+    const asked = (among: readonly ItemPlace[]): GuessableQuestion[] =>
       among.flatMap((item) => questionsIn(texts, item));
     expect({
-      stops: habitsThatPay(asked(items.filter(({ stop }) => stop !== null))),
-      whole: habitsThatPay(asked(items)),
+      stops: winningStrategies(asked(items.filter(({ stop }) => stop !== null))),
+      whole: winningStrategies(asked(items)),
     }).toEqual({ stops: [], whole: [] });
   });
 

@@ -3,7 +3,7 @@
 // its own readers use.
 
 import { t } from '../language/translate.ts';
-import { familyOf, type Family, type ItemPlace } from './road.ts';
+import { familyOf, type ItemFamily, type ItemPlace } from './road.ts';
 
 type ById = Readonly<Record<string, () => string>>;
 
@@ -132,7 +132,7 @@ const PUZZLES: ById = {
   'double-booking': () => t('phantom, gap lock, predicate lock, materializing conflicts'),
 };
 
-export const KEYWORDS: Readonly<Record<Family, ById>> = {
+export const KEYWORDS: Readonly<Record<ItemFamily, ById>> = {
   scene: SCENES,
   rule: RULES,
   experiment: EXPERIMENTS,

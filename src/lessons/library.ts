@@ -1,6 +1,6 @@
 // Looks up the built-in scenes, rule exercises, experiments and puzzles by the ids that assignments use.
 
-import { readOwnRule } from '../grading/own-rule.ts';
+import { readCustomRule } from '../grading/custom-rule.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 import type { Library } from '../grading/assignment.ts';
 import { readScene } from '../scenes/scene-reader.ts';
@@ -33,7 +33,7 @@ export const LIBRARY: Library = {
     id,
     own: null,
   })),
-  ownRule: readOwnRule,
+  ownRule: readCustomRule,
   experimentIds: EXPERIMENT_IDS,
   experiment: builtInExperiment,
   puzzles: PUZZLES,

@@ -7,7 +7,7 @@ import { below, newRng } from '../base/rng.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import type { SceneSource } from '../scenes/scene-format.ts';
 import { failureWords } from '../scenes/scene-run.ts';
-import { readSceneText } from '../scenes/scene-text.ts';
+import { readSceneText } from '../scenes/scene-yaml.ts';
 import { damaged } from '../testing/fixtures/mutated.ts';
 import { SCENES } from './catalogue.ts';
 

@@ -8,9 +8,9 @@ import { withMeta } from '../grading/built-files.ts';
 import { readClassAssignment } from '../grading/class-assignment.ts';
 import { classContent } from '../grading/class-file.ts';
 import { renaming } from '../grading/rename.ts';
-import { emptySheet, withWork, type Sheet } from '../grading/sheet.ts';
+import { emptySheet, withWork, type ScoreSheet } from '../grading/score-sheet.ts';
 import type { TaskWork } from '../grading/work.ts';
-import { readSceneText, writeSceneText } from '../scenes/scene-text.ts';
+import { readSceneText, writeSceneText } from '../scenes/scene-yaml.ts';
 import { assignmentWith } from '../testing/fixtures/class.ts';
 import { LIBRARY } from './library.ts';
 
@@ -42,7 +42,7 @@ const week = assignmentWith([
 const KEYS = ['challenge:two-leaders', 'challenge:read-old', 'rule:vote'];
 
 /** Renaming never looks into the work, so each piece only says who made it. */
-function sheetOf(by: string, keys: readonly string[]): Sheet {
+function sheetOf(by: string, keys: readonly string[]): ScoreSheet {
   const work: TaskWork = { kind: 'rule', text: by, tries: 1 };
   return keys.reduce((sheet, key) => withWork(sheet, key, work, [1, 1]), emptySheet(week, by));
 }

@@ -3,7 +3,7 @@
 import { t } from '../language/translate.ts';
 
 /** Class time that is not spent on a task. */
-interface Talk {
+interface Discussion {
   readonly minutes: number;
   /** Advice for the teacher, shown on the run sheet. */
   readonly words?: () => string;
@@ -20,7 +20,7 @@ export type Block =
       /** A welcome with a primer explains Regions, leaders and PD, for a plan that has no lessons on them. */
       readonly hasPrimer?: true;
       /** Time for discussion or announcements, which follows the block's tasks. */
-      readonly talk?: Talk;
+      readonly talk?: Discussion;
     }
   | { readonly kind: 'homework'; readonly tasks: readonly string[]; readonly talk?: never };
 
@@ -35,9 +35,12 @@ export interface Meeting {
   readonly beganUnweighted?: true;
 }
 
-export const discuss = (minutes: number, question: () => string): Talk => ({ minutes, question });
+export const discuss = (minutes: number, question: () => string): Discussion => ({
+  minutes,
+  question,
+});
 
-const advice = (minutes: number, words: () => string): Talk => ({ minutes, words });
+const advice = (minutes: number, words: () => string): Discussion => ({ minutes, words });
 
 const howToStart = (): string =>
   t(

@@ -3,16 +3,16 @@
 // @ci
 import { describe, expect, test } from 'vitest';
 import { keyOf, type Assignment, type Task } from '../grading/assignment.ts';
-import { concernNote } from '../grading/concern.ts';
+import { rowNoteWords } from '../grading/review-notes.ts';
 import { gradeColumns } from '../grading/grade-columns.ts';
 import { gradebookOf, scoreIn, sectionsOf } from '../grading/gradebook.ts';
-import { judgesOf } from '../grading/judges.ts';
+import { judgesOf } from '../grading/task-judges.ts';
 import { isPrediction } from '../grading/lesson-credit.ts';
 import { lessonRevisionOf } from '../grading/lesson-revision.ts';
-import { Marker } from '../grading/marks.ts';
-import { returnedTable } from '../grading/returned-table.ts';
+import { WorkGrader } from '../grading/work-grader.ts';
+import { exportGrades } from '../grading/grade-export.ts';
 import { readRoster, rosterTable } from '../grading/roster.ts';
-import { emptySheet } from '../grading/sheet.ts';
+import { emptySheet } from '../grading/score-sheet.ts';
 import { cellWords, gradebookCsv, resultsCsv } from '../grading/tables.ts';
 import { writeWork, type TaskWork } from '../grading/work.ts';
 import { assignmentWith } from '../testing/fixtures/class.ts';
@@ -113,7 +113,7 @@ test('a wrong answer to a puzzle or an experiment earns nothing', async () => {
 
 describe('with two revisions', () => {
   const [first, second] = plannedRevisions('raft-90') as [Assignment, Assignment];
-  const marker = new Marker(second, LIBRARY, judgesOf(__BUILD_ID__), [first]);
+  const marker = new WorkGrader(second, LIBRARY, judgesOf(__BUILD_ID__), [first]);
   const old = {
     'a.json': handIn(first, 'Ann Lee'),
     'b.json': handIn(first, 'Bo Kim', () => 'wrong'),
@@ -141,7 +141,7 @@ describe('with two revisions', () => {
     const book = gradebookOf(second, entries, readRoster(roster));
     expect(book.rows.map(scoreIn)).toEqual([57, 20, 20, 0]);
     expect(sectionsOf(book).map(({ rows }) => rows.length)).toEqual([3, 1]);
-    expect(book.looks.map(({ concern }) => concernNote(concern, String))).toEqual([
+    expect(book.looks.map(({ concern }) => rowNoteWords(concern, String))).toEqual([
       expect.stringContaining('57% in revision 1 and 20% in revision 2'),
       expect.stringContaining('20% in revision 2 and 0% in revision 1'),
     ]);
@@ -152,7 +152,7 @@ describe('with two revisions', () => {
     expect(saved).toMatch(/^Cy Roy,3,20,100,.*,3,15,2,Cy Roy/m);
     const table = rosterTable(roster)!;
     const column = gradeColumns(table, 'Raft').at(-1)!;
-    const { csv } = returnedTable(book, table, column, { maximum: 10, replaces: false });
+    const { csv } = exportGrades(book, table, column, { maximum: 10, replaces: false });
     expect(csv.match(/(?<=org,).*/g)).toEqual(['5.71', '2', '2', '']);
   });
 

@@ -1,9 +1,9 @@
 // Builds the summary of a class meeting from the existing texts of its chapters and lessons.
 
 import type { Task } from '../grading/assignment.ts';
-import type { Text } from '../language/authored.ts';
-import { sayerOf } from '../scenes/scene-words.ts';
-import { bookendId, CHAPTERS, type Chapter } from './road.ts';
+import type { LocalizedText } from '../language/authored.ts';
+import { sceneTextRenderer } from '../scenes/scene-words.ts';
+import { chapterSceneId, CHAPTERS, type Chapter } from './road.ts';
 import type { Slot } from './schedule.ts';
 import { placeOfTask } from './tasks.ts';
 
@@ -22,14 +22,14 @@ export const isBrief = (chapters: number): boolean => chapters > 3;
 function pointsOfTask(task: Task): string[] {
   if (task.kind !== 'lesson') return [];
   const { script } = task.scene;
-  const principles = script.flatMap<Text>(({ ask }) => ask?.rule ?? []);
+  const principles = script.flatMap<LocalizedText>(({ ask }) => ask?.rule ?? []);
   const last = script.at(-1);
   const conclusion = last?.schedule && last.title ? [last.title] : [];
-  return (principles.length > 0 ? principles : conclusion).map(sayerOf(task.scene));
+  return (principles.length > 0 ? principles : conclusion).map(sceneTextRenderer(task.scene));
 }
 
 /** Homework is left out, because its takeaways would answer questions that the class has not seen yet. */
-export function summaryOf(schedule: readonly Slot[]): ChapterSummary[] {
+export function summarizeMeeting(schedule: readonly Slot[]): ChapterSummary[] {
   const shown = schedule.filter(({ kind }) => kind !== 'homework').flatMap(({ tasks }) => tasks);
   const among = (ids: readonly string[]): Task[] =>
     ids.flatMap((id) => shown.find((task) => placeOfTask(task)?.id === id) ?? []);
@@ -38,6 +38,6 @@ export function summaryOf(schedule: readonly Slot[]): ChapterSummary[] {
     chapter,
     points: isBrief(covered.length)
       ? [chapter.about()]
-      : among([...chapter.stops, bookendId(chapter, 'closing')]).flatMap(pointsOfTask),
+      : among([...chapter.stops, chapterSceneId(chapter, 'closing')]).flatMap(pointsOfTask),
   }));
 }

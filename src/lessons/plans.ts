@@ -15,7 +15,7 @@ import { SIX_WEEKS } from './plan-weeks.ts';
 
 export type { Meeting };
 
-export interface Plan {
+export interface TeachingPlan {
   readonly id: string;
   readonly title: () => string;
   readonly about: () => string;
@@ -143,14 +143,14 @@ const TRANSACTIONS: Meeting = {
   ],
 };
 
-const workshop = (meeting: Meeting, about: () => string): Plan => ({
+const workshop = (meeting: Meeting, about: () => string): TeachingPlan => ({
   id: meeting.id,
   title: meeting.title,
   about,
   meetings: [meeting],
 });
 
-export const PLANS: readonly Plan[] = [
+export const PLANS: readonly TeachingPlan[] = [
   workshop(RAFT, () => t('For newcomers: elections, the log and partitions.')),
   workshop(TIKV, () => t('For engineers: Raft, Regions, traffic and transactions.')),
   workshop(TRANSACTIONS, () =>

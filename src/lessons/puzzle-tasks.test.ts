@@ -5,11 +5,11 @@ import { assignmentFragment, readAssignmentBody } from '../grading/assignment-li
 import { readAssignmentText, writeAssignmentText } from '../grading/assignment-text.ts';
 import type { AssignmentRead } from '../grading/assignment.ts';
 import { readTable } from '../grading/files/table.ts';
-import { judgesOf } from '../grading/judges.ts';
-import { Marker } from '../grading/marks.ts';
+import { judgesOf } from '../grading/task-judges.ts';
+import { WorkGrader } from '../grading/work-grader.ts';
 import type { PuzzleTask } from '../grading/puzzle-task.ts';
 import { reviewOf } from '../grading/review.ts';
-import { emptySheet, packSheet, scoreOf, unpackSheet, withWork } from '../grading/sheet.ts';
+import { emptySheet, packSheet, scoreOf, unpackSheet, withWork } from '../grading/score-sheet.ts';
 import { gradebookCsv, resultsCsv } from '../grading/tables.ts';
 import { workData } from '../grading/work.ts';
 import { assignmentWith } from '../testing/fixtures/class.ts';
@@ -17,16 +17,16 @@ import { graded } from '../testing/fixtures/graded.ts';
 import {
   BREAKING_ORDER,
   LOCKING_FIX,
-  OWN_PUZZLE,
+  CUSTOM_PUZZLE,
   SERIAL_ORDER,
-} from '../testing/fixtures/own-puzzle.ts';
+} from '../testing/fixtures/custom-puzzle.ts';
 import { LIBRARY } from './library.ts';
 
-const week = assignmentWith([{ puzzle: OWN_PUZZLE }]);
+const week = assignmentWith([{ puzzle: CUSTOM_PUZZLE }]);
 const KEY = 'puzzle:likes';
 
 /** Reads an assignment of this one puzzle, beside which there is a file `mine.yaml`. */
-function reading(puzzle: string, mine = JSON.stringify(OWN_PUZZLE)): AssignmentRead {
+function reading(puzzle: string, mine = JSON.stringify(CUSTOM_PUZZLE)): AssignmentRead {
   const text = `format: loom-assignment/1\nid: week-1\ntitle: Week 1\ntasks:\n  - puzzle: ${puzzle}`;
   return readAssignmentText(text, LIBRARY, (name) => (name === 'mine.yaml' ? mine : null));
 }
@@ -40,7 +40,7 @@ const reasonOf = (read: AssignmentRead): string => (read.ok ? '' : read.reason);
 
 // The class shares its judgments, as it does in a gradebook.
 const judge = vi.fn(judgesOf('').puzzle);
-const marker = new Marker(week, LIBRARY, { ...judgesOf(''), puzzle: judge });
+const marker = new WorkGrader(week, LIBRARY, { ...judgesOf(''), puzzle: judge });
 
 /** Each student hands in these fields as their work on the puzzle. */
 function bookOf(works: Readonly<Record<string, object>>): ReturnType<typeof graded> {
@@ -56,7 +56,7 @@ test('a puzzle is built in, in a file or written out, and a mistake has its plac
   expect(taskIn(reading('mine.yaml'))).toEqual(week.tasks[0]);
   expect(taskIn(readAssignmentText(writeAssignmentText(week), LIBRARY))).toEqual(week.tasks[0]);
   expect(reasonOf(reading('last-sat'))).toMatch(/no built-in puzzle or file last-sat.*last-seat/);
-  expect(reasonOf(reading('mine.yaml', JSON.stringify({ ...OWN_PUZZLE, mode: 'x' })))).toMatch(
+  expect(reasonOf(reading('mine.yaml', JSON.stringify({ ...CUSTOM_PUZZLE, mode: 'x' })))).toMatch(
     /mine\.yaml: .*mode.*must be one of/,
   );
   expect(reasonOf(reading('last-seat\n    answers: shown'))).toContain('Remove `answers`');

@@ -10,9 +10,9 @@ import {
   type LessonTask,
 } from '../grading/assignment.ts';
 import { gradebookOf } from '../grading/gradebook.ts';
-import { judgesOf } from '../grading/judges.ts';
+import { judgesOf } from '../grading/task-judges.ts';
 import { lessonRevisionOf, revisionOfQuestions } from '../grading/lesson-revision.ts';
-import { Marker, questionsOf, type PlayedQuestion } from '../grading/marks.ts';
+import { WorkGrader, questionsOf, type PlayedQuestion } from '../grading/work-grader.ts';
 import { filmOf } from '../grading/review-film.ts';
 import { questionWords } from '../grading/review-questions.ts';
 import type { ReviewedRun } from '../grading/review-runs.ts';
@@ -25,7 +25,7 @@ import {
   handInFile,
   PARTICIPANTS,
   playedRun,
-  workshopPile,
+  workshopHandIns,
 } from '../testing/fixtures/workshop-class.ts';
 import { everyNth } from '../testing/harness/whole-matrix.ts';
 import { LIBRARY } from './library.ts';
@@ -35,7 +35,7 @@ import { assignmentOf } from './schedule.ts';
 const NAMES = new RegExp(PARTICIPANTS.join(' ').replaceAll(' ', '|'), 'i');
 const nameOf = (seat: number): string => must(PARTICIPANTS[seat], 'a name');
 
-async function reviewed(marker: Marker, files: Files, roster = ''): Promise<Review> {
+async function reviewed(marker: WorkGrader, files: Files, roster = ''): Promise<Review> {
   const entries = await entriesOf(marker, files);
   const played = new Map<string, readonly PlayedQuestion[]>();
   for (const task of marker.revisions.flatMap(({ tasks }) => tasks))
@@ -127,7 +127,7 @@ describe('questions', async () => {
     const next = assignmentWith([{ challenge: 'stop-writes' }, { lesson: task.id }], {
       revision: 2,
     });
-    const marker = new Marker(next, LIBRARY, judgesOf(''), [week]);
+    const marker = new WorkGrader(next, LIBRARY, judgesOf(''), [week]);
     const pileOf = (...used: Assignment[]): Files =>
       filesOf(used.map((assignment, seat) => fileOf(seat, [null], { assignment })));
     const older = await reviewed(marker, pileOf(week, week, next));
@@ -216,7 +216,10 @@ describe('replays', () => {
 
 test('a workshop’s review covers every challenge, fits its time, and names nobody', async () => {
   const plan = assignmentOf(must(meetingNamed('raft-90'), 'a plan'));
-  const review = await reviewed(markerOf(plan), await workshopPile(plan, PARTICIPANTS.slice(0, 6)));
+  const review = await reviewed(
+    markerOf(plan),
+    await workshopHandIns(plan, PARTICIPANTS.slice(0, 6)),
+  );
   expect([review.people, review.questions.length, review.replays.length]).toEqual([6, 3, 8]);
   expect([...new Set(review.replays.map(({ task }) => task))]).toEqual(
     plan.tasks.filter(({ kind }) => kind === 'challenge'),

@@ -11,16 +11,16 @@ import {
   CHAPTERS,
   comesBefore,
   familyOf,
-  isBookend,
+  isOpeningOrClosing,
   ITEMS,
   placeLabel,
   placeOf,
   ROAD,
-  type Family,
+  type ItemFamily,
 } from './road.ts';
 import { taskAt } from './tasks.ts';
 
-const idsOf = (family: Family): string[] =>
+const idsOf = (family: ItemFamily): string[] =>
   ITEMS.filter((item) => familyOf(item) === family).map(({ id }) => id);
 
 test('every built-in scene, rule, experiment and puzzle appears exactly once, and the lists have the road’s order', () => {
@@ -77,12 +77,12 @@ test('each chapter has an opening before its stops and a closing after them, and
   expect(ROAD.map(({ id }) => id)).toEqual(
     CHAPTERS.flatMap(({ id, stops }) => [`${id}-opening`, ...stops, `${id}-closing`]),
   );
-  expect(ROAD.filter(isBookend).flatMap((place) => taskAt(place) ?? [])).toEqual([]);
+  expect(ROAD.filter(isOpeningOrClosing).flatMap((place) => taskAt(place) ?? [])).toEqual([]);
 });
 
 test('keywords belong to items that exist', () => {
   for (const [family, byId] of Object.entries(KEYWORDS))
-    expect(idsOf(family as Family)).toEqual(expect.arrayContaining(Object.keys(byId)));
+    expect(idsOf(family as ItemFamily)).toEqual(expect.arrayContaining(Object.keys(byId)));
   const found = ITEMS.filter((item) => keywordsOf(item).includes('pessimistic'));
   expect(found.map(({ id }) => id)).toContain('txn-lock-first');
   expect(ITEMS.find((item) => keywordsOf(item).includes('odds'))?.id).toBe('split-chance');

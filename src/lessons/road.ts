@@ -16,9 +16,9 @@ export const DEEPER_KINDS = [
 export type DeeperKind = (typeof DEEPER_KINDS)[number];
 
 /** A chapter opens with a naive design to break, and closes by trying the same actions on TiKV. */
-export type Bookend = 'opening' | 'closing';
+export type OpeningOrClosing = 'opening' | 'closing';
 
-export type ItemKind = DeeperKind | Bookend | 'drill';
+export type ItemKind = DeeperKind | OpeningOrClosing | 'drill';
 
 export interface Chapter {
   /** Identifies the chapter's section in a URL, as in `?course=leaders`. */
@@ -195,17 +195,17 @@ const unnumbered = (id: string, kind: ItemKind, chapter: Chapter | null): ItemPl
   after: AFTER_STOP.get(id) ?? null,
 });
 
-export const bookendId = ({ id }: Chapter, kind: Bookend): string => `${id}-${kind}`;
+export const chapterSceneId = ({ id }: Chapter, kind: OpeningOrClosing): string => `${id}-${kind}`;
 
 function itemsOf(chapter: Chapter, index: number): ItemPlace[] {
   const { stops, deeper } = chapter;
   return [
-    unnumbered(bookendId(chapter, 'opening'), 'opening', chapter),
+    unnumbered(chapterSceneId(chapter, 'opening'), 'opening', chapter),
     ...stops.map((id, i) => ({
       ...unnumbered(id, 'lesson', chapter),
       stop: index * stops.length + i + 1,
     })),
-    unnumbered(bookendId(chapter, 'closing'), 'closing', chapter),
+    unnumbered(chapterSceneId(chapter, 'closing'), 'closing', chapter),
     ...DEEPER_KINDS.flatMap(
       (kind) => deeper[kind]?.map((id) => unnumbered(id, kind, chapter)) ?? [],
     ),
@@ -218,21 +218,22 @@ export const ITEMS: readonly ItemPlace[] = [
   ...DRILLS.map((id) => unnumbered(id, 'drill', null)),
 ];
 
-export const isBookend = ({ kind }: ItemPlace): boolean => kind === 'opening' || kind === 'closing';
+export const isOpeningOrClosing = ({ kind }: ItemPlace): boolean =>
+  kind === 'opening' || kind === 'closing';
 
 /** The scenes that lead from one to the next: each chapter's opening, its stops and its closing. */
 export const ROAD: readonly ItemPlace[] = ITEMS.filter(
-  (item) => item.stop !== null || isBookend(item),
+  (item) => item.stop !== null || isOpeningOrClosing(item),
 );
 
 /** Scenes, rules, experiments and puzzles each have their own id namespace. */
-export type Family = 'scene' | 'rule' | 'experiment' | 'puzzle';
+export type ItemFamily = 'scene' | 'rule' | 'experiment' | 'puzzle';
 
-export const familyOf = ({ kind }: ItemPlace): Family =>
+export const familyOf = ({ kind }: ItemPlace): ItemFamily =>
   kind === 'rule' || kind === 'experiment' || kind === 'puzzle' ? kind : 'scene';
 
 /** Returns null for an item that is not built in, such as a custom lesson. */
-export const placeOf = (id: string, family: Family = 'scene'): ItemPlace | null =>
+export const placeOf = (id: string, family: ItemFamily = 'scene'): ItemPlace | null =>
   ITEMS.find((item) => item.id === id && familyOf(item) === family) ?? null;
 
 /** An experiment's progress is stored like a lesson's, under a name that no lesson can have. */
@@ -260,7 +261,7 @@ export const placeLabel = ({ stop, kind }: Pick<ItemPlace, 'stop' | 'kind'>): st
 const TAUGHT_AT = { region: 7, pd: 9 } as const;
 
 /** Whether the scene comes before the stop that teaches this concept, in which case its picture omits the concept. */
-export function comesBefore(id: string, thing: keyof typeof TAUGHT_AT): boolean {
-  const taught = ROAD.findIndex(({ stop }) => stop === TAUGHT_AT[thing]);
+export function comesBefore(id: string, concept: keyof typeof TAUGHT_AT): boolean {
+  const taught = ROAD.findIndex(({ stop }) => stop === TAUGHT_AT[concept]);
   return ROAD.slice(0, taught).some((place) => place.id === id);
 }

@@ -6,8 +6,8 @@ import { goldenDifference, goldenOf, type Golden } from '../scenes/golden.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 import { failureWords } from '../scenes/scene-run.ts';
-import { sayText } from '../scenes/scene-words.ts';
-import type { Lab } from '../lab/lab.ts';
+import { renderSceneText } from '../scenes/scene-words.ts';
+import type { ClusterLab } from '../lab/lab.ts';
 import { falseClaims, misreadTerms } from '../testing/harness/oracles/lesson-claims.ts';
 import { mainText } from '../language/authored.ts';
 import { SCENES, SCRIPTED } from './catalogue.ts';
@@ -20,11 +20,11 @@ const golden = JSON.parse(
 /** A question is shown beside the picture before its step, and the step's own texts beside the picture after it. */
 async function playAndRead(scene: Scene) {
   const contradictions: string[] = [];
-  let world: Lab['world'] | null = null;
+  let world: ClusterLab['world'] | null = null;
   let done = 0;
   const played = await playScene(scene, {
     onRecord: (lab) => void (world = lab.world),
-    told: (step) => {
+    onStep: (step) => {
       if (!step.ok || world === null) return;
       const replies = scene.script[done]?.ask?.options.map(({ why }) => why) ?? [];
       done += 1;
@@ -36,7 +36,7 @@ async function playAndRead(scene: Scene) {
         ...replies,
         scene.script[done]?.ask?.question,
       ])
-        for (const claim of falseClaims(world, sayText(mainText(text ?? ''), step.bound)))
+        for (const claim of falseClaims(world, renderSceneText(mainText(text ?? ''), step.bound)))
           contradictions.push(`${step.id}: ${claim}`);
     },
   });

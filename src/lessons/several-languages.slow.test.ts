@@ -17,7 +17,7 @@ import { assignmentBody, readAssignmentBody } from '../grading/assignment-link.t
 import { readAssignmentText, writeAssignmentText } from '../grading/assignment-text.ts';
 import { fileNameOf, studentsCopy } from '../grading/assignment.ts';
 import { lessonRevisionOf } from '../grading/lesson-revision.ts';
-import { exerciseOfTask, ownFile, ruleTask, taskTitle } from '../grading/own-rule.ts';
+import { exerciseOfTask, exerciseFileOf, ruleTask, taskTitle } from '../grading/custom-rule.ts';
 import { gradebookCsv, resultsCsv } from '../grading/tables.ts';
 import { writeWork } from '../grading/work.ts';
 import { noteWords } from '../grading/diagnosis-words.ts';
@@ -27,7 +27,7 @@ import { forStudents } from '../scenes/for-students.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { readSceneLink, sceneFragment } from '../scenes/scene-link.ts';
 import { readScene, writeScene } from '../scenes/scene-reader.ts';
-import { readSceneText, writeSceneText } from '../scenes/scene-text.ts';
+import { readSceneText, writeSceneText } from '../scenes/scene-yaml.ts';
 import { translationProblems } from '../scenes/scene-translations.ts';
 import { sceneText, sceneTitle, stepWords } from '../scenes/scene-words.ts';
 import { assignmentWith } from '../testing/fixtures/class.ts';
@@ -230,7 +230,7 @@ describe('an experiment', () => {
 });
 
 test('an exercise has its words in the reader’s language, also in the students’ copy', async () => {
-  const own = ownFile(EXERCISE);
+  const own = exerciseFileOf(EXERCISE);
   const shown = await inChinese(() => [exerciseIn(own.file), exerciseOfTask(ruleTask(own))]);
   for (const exercise of shown)
     expect(exercise).toMatchObject({

@@ -1,7 +1,7 @@
 // Checks that every built-in step has a headline, highlights an entity, and shows that entity's mark in its text.
 
 import { expect, test } from 'vitest';
-import { stretchesOf } from '../scenes/scene-words.ts';
+import { textSpansOf } from '../scenes/scene-words.ts';
 import { inLanguage } from '../language/authored.ts';
 import { SCRIPTED } from './catalogue.ts';
 import { OPENINGS } from './openings/all.ts';
@@ -17,7 +17,7 @@ test('every step has a headline, a highlight, and words that wear its mark', () 
         ...(step.ask?.options.flatMap(({ world }) => world?.script ?? []) ?? []),
       ])
       .flatMap(({ id: step, title, highlight = [], say }) => {
-        const isWorn = stretchesOf(inLanguage(say)).some(({ ref }) =>
+        const isWorn = textSpansOf(inLanguage(say)).some(({ ref }) =>
           highlight.includes(ref ?? ''),
         );
         return [

@@ -3,23 +3,30 @@
 import fc from 'fast-check';
 import { assert, expect, test } from 'vitest';
 import { bytesOf } from '../base/bytes.ts';
-import { questionsOf, wordedQuestions } from '../grading/marks.ts';
+import { questionsOf, wordedQuestions } from '../grading/work-grader.ts';
 import { printCommand } from '../lab/commands/print-command.ts';
 import { checkScene } from '../scenes/check-scene.ts';
 import { withEdits } from '../scenes/draft-steps.ts';
 import { sceneFromRun } from '../scenes/from-run/scene-from-run.ts';
 import { addSuggestion } from '../scenes/questions/add-suggestion.ts';
-import { suggestQuestions, type Suggestion } from '../scenes/questions/suggest-questions.ts';
+import {
+  suggestQuestions,
+  type QuestionSuggestion,
+} from '../scenes/questions/suggest-questions.ts';
 import type { Scene, StepSource } from '../scenes/scene-format.ts';
-import { readSceneText, writeSceneText } from '../scenes/scene-text.ts';
+import { readSceneText, writeSceneText } from '../scenes/scene-yaml.ts';
 import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
 import { runAll } from '../testing/harness/drivers/lab-of.ts';
-import { firstVisit } from '../testing/harness/drivers/visitor.ts';
+import { firstVisit } from '../testing/harness/drivers/new-user.ts';
 import { everyNth, sampled } from '../testing/harness/whole-matrix.ts';
 import { SCRIPTED } from './catalogue.ts';
 
 /** Adds the question to the lesson's text, and returns the new lesson once it has passed every check. */
-async function withQuestion(scene: Scene, index: number, suggestion: Suggestion): Promise<Scene> {
+async function withQuestion(
+  scene: Scene,
+  index: number,
+  suggestion: QuestionSuggestion,
+): Promise<Scene> {
   const { fields, right } = suggestion;
   const text = writeSceneText(scene);
   const read = readSceneText(withEdits(text, addSuggestion(text, index, suggestion) ?? []));
@@ -35,7 +42,7 @@ async function withQuestion(scene: Scene, index: number, suggestion: Suggestion)
   return read.scene;
 }
 
-const summaryOf = ({ fields: { ask }, right }: Suggestion): string =>
+const summaryOf = ({ fields: { ask }, right }: QuestionSuggestion): string =>
   `${ask.question} ${ask.options.map(({ id, text }) => (id === right ? `[${text}]` : text)).join(' / ')}`.replaceAll(
     '\u00A0',
     ' ',

@@ -4,7 +4,7 @@ import { builtInTask, questionCount, type Task } from '../grading/assignment.ts'
 import { experimentTask } from '../grading/experiment-task.ts';
 import { puzzleTask } from '../grading/puzzle-task.ts';
 import { LIBRARY } from './library.ts';
-import { familyOf, isBookend, placeOf, type ItemPlace } from './road.ts';
+import { familyOf, isOpeningOrClosing, placeOf, type ItemPlace } from './road.ts';
 
 /** Returns null for an item that has nothing to grade. */
 export function taskAt(place: ItemPlace): Task | null {
@@ -30,21 +30,21 @@ export function taskAt(place: ItemPlace): Task | null {
   }
 }
 
-export const isOwnTask = (task: Task): boolean =>
+export const isCustomTask = (task: Task): boolean =>
   task.kind === 'rule' ? task.own !== null : task.isOwn;
 
 export const placeOfTask = (task: Task): ItemPlace | null =>
-  isOwnTask(task) ? null : placeOf(task.id, 'scene' in task ? 'scene' : task.kind);
+  isCustomTask(task) ? null : placeOf(task.id, 'scene' in task ? 'scene' : task.kind);
 
 /** Only scenes have their own estimate. Other tasks use the default for their kind. */
 const USUAL_MINUTES = { lesson: 5, experiment: 5, puzzle: 5, challenge: 10, rule: 10 } as const;
 
 /** A chapter's opening or closing has at most four steps and no question. */
-const BOOKEND_MINUTES = 2;
+const OPENING_OR_CLOSING_MINUTES = 2;
 
 export function taskMinutes(task: Task): number {
   const place = placeOfTask(task);
-  if (place !== null && isBookend(place)) return BOOKEND_MINUTES;
+  if (place !== null && isOpeningOrClosing(place)) return OPENING_OR_CLOSING_MINUTES;
   return ('scene' in task ? task.scene.minutes : null) ?? USUAL_MINUTES[task.kind];
 }
 

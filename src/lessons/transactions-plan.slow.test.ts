@@ -5,9 +5,9 @@ import { must } from '../base/assert.ts';
 import { keyOf } from '../grading/assignment.ts';
 import { scoreIn } from '../grading/gradebook.ts';
 import type { PuzzleTask } from '../grading/puzzle-task.ts';
-import { emptySheet } from '../grading/sheet.ts';
-import { workData, writeWork, type Work } from '../grading/work.ts';
-import { orderOf } from '../schedules/notation/orders.ts';
+import { emptySheet } from '../grading/score-sheet.ts';
+import { workData, writeWork, type StudentWork } from '../grading/work.ts';
+import { interleavingOf } from '../schedules/notation/orders.ts';
 import { unchangedFix } from '../puzzles/fixes.ts';
 import { Players } from '../testing/fixtures/class.ts';
 import { graded, markerOf } from '../testing/fixtures/graded.ts';
@@ -18,7 +18,7 @@ const PLAN = assignmentOf(must(meetingNamed('transactions-90'), 'the plan'));
 const PUZZLES = PLAN.tasks.filter((task) => task.kind === 'puzzle');
 const marker = markerOf(PLAN);
 
-let solved: Work['tasks'];
+let solved: StudentWork['tasks'];
 
 beforeAll(async () => {
   // The first student gets the first six tasks right.
@@ -44,7 +44,7 @@ test.each<[string, Parameters<typeof answering>[0]]>([
   ['only claim success', () => ({ order: null, fix: null, isBroken: true, isFixed: true })],
   [
     'run one transaction after the other, and change nothing',
-    ({ puzzle }) => ({ order: orderOf(puzzle.schedule), fix: unchangedFix(puzzle) }),
+    ({ puzzle }) => ({ order: interleavingOf(puzzle.schedule), fix: unchangedFix(puzzle) }),
   ],
   [
     'leave out a step of the order, and delete the second program',

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { readExperimentText } from '../experiments/experiment-text.ts';
 import { readAssignmentText } from '../grading/assignment-text.ts';
-import { readSceneText } from '../scenes/scene-text.ts';
+import { readSceneText } from '../scenes/scene-yaml.ts';
 import { LIBRARY } from './library.ts';
 
 const LESSON = `format: loom/1

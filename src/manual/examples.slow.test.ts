@@ -14,8 +14,8 @@ import { format } from 'node:util';
 import { afterEach, expect, test, vi } from 'vitest';
 import { isTrue } from '../base/expression-interpreter.ts';
 import { runLoom, SUBCOMMANDS } from '../cli/subcommands.ts';
-import { startInMemory } from '../lab/in-memory.ts';
-import type { Lab } from '../lab/lab.ts';
+import { startInMemory } from '../lab/in-memory/in-memory.ts';
+import type { ClusterLab } from '../lab/lab.ts';
 import { runLines } from '../lab/script-runs/script-run.ts';
 import { readScript } from '../lab/recording/script.ts';
 import { examplesOf, type Example } from '../testing/manual.ts';
@@ -33,7 +33,7 @@ const linesOf = (code: string): string[] => code.split('\n').filter((line) => li
 
 /** The blocks of one page, run in order in the current folder. */
 class PageRun {
-  #lab: Lab | null = null;
+  #lab: ClusterLab | null = null;
   #printed = '';
 
   constructor() {

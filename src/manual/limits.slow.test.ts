@@ -4,17 +4,17 @@ import { expect, test } from 'vitest';
 import { AUTHORED } from '../testing/limits/authored.ts';
 import { CLUSTERS } from '../testing/limits/clusters.ts';
 import { FILES } from '../testing/limits/files.ts';
-import { KEPT } from '../testing/limits/kept.ts';
+import { RETENTION } from '../testing/limits/retention.ts';
 import { PLAYGROUND } from '../testing/limits/playground.ts';
 import { casesOf, ROW_NAMES } from '../testing/limits/rows.ts';
 
 const CASES = [
   ...casesOf({ ...CLUSTERS, ...AUTHORED, ...FILES }).filter(({ isCostly }) => isCostly),
-  ...casesOf({ ...PLAYGROUND, ...KEPT }),
+  ...casesOf({ ...PLAYGROUND, ...RETENTION }),
 ];
 
 test('every row has a trial, or the reason why it has none', () => {
-  const trials = { ...CLUSTERS, ...AUTHORED, ...FILES, ...PLAYGROUND, ...KEPT };
+  const trials = { ...CLUSTERS, ...AUTHORED, ...FILES, ...PLAYGROUND, ...RETENTION };
   expect(Object.keys(trials).toSorted()).toEqual(ROW_NAMES.toSorted());
 });
 

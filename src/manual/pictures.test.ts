@@ -3,7 +3,7 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { MOMENTS } from '../cli/picture-moments.ts';
+import { SCREENSHOT_SCRIPTS } from '../cli/screenshot-scripts.ts';
 import { VIEWS } from '../projections/pictures/views/view-table.ts';
 import { allPages } from '../ui/app/help/pages.ts';
 import { namesIn } from '../scripts/listing.mjs';
@@ -21,7 +21,7 @@ test.each(Object.entries(VIEWS))('the section on %s has its picture', (name, { m
 });
 
 test('the pictures are those that `npm run pictures` makes, and those that the pages show', () => {
-  expect(new Set(files)).toEqual(new Set(Object.keys(MOMENTS).map(pathOf)));
+  expect(new Set(files)).toEqual(new Set(Object.keys(SCREENSHOT_SCRIPTS).map(pathOf)));
   expect(new Set(files)).toEqual(new Set([...shown.values()].flat()));
 });
 

@@ -1,7 +1,7 @@
 // Animates the cursor in a demo: it glides to its target and clicks or drags it.
 
 import type { Locator } from 'playwright';
-import type { Point, Stage } from './stage.ts';
+import type { PagePoint, DemoStage } from './stage.ts';
 import type { Take } from './take.ts';
 
 const GLIDE_FRAMES = 18;
@@ -9,15 +9,15 @@ const PRESS_FRAMES = 8;
 const DRAG_FRAMES = 30;
 const FIND_MS = 10_000;
 
-export class Cursor {
+export class DemoCursor {
   readonly #take: Take;
-  #at: Point | null = null;
+  #at: PagePoint | null = null;
 
   constructor(take: Take) {
     this.#take = take;
   }
 
-  async click(stage: Stage, target: Locator | string, pace: number): Promise<void> {
+  async click(stage: DemoStage, target: Locator | string, pace: number): Promise<void> {
     await stage.remote('settle');
     const locator = typeof target === 'string' ? await find(stage, target) : target;
     if (stage.look.exact && (await locator.isDisabled()))
@@ -34,15 +34,15 @@ export class Cursor {
 
   /** Drags a handle up or down to the current height of `target`. Both are inside `within`, which may scroll. */
   async drag(
-    stage: Stage,
-    { grip, target, within }: Readonly<Record<'grip' | 'target' | 'within', Locator>>,
+    stage: DemoStage,
+    { grip: handle, target, within }: Readonly<Record<'grip' | 'target' | 'within', Locator>>,
     pace: number,
   ): Promise<void> {
     const { mouse } = stage.page;
     const top = async (): Promise<number> => (await within.boundingBox())?.y ?? 0;
-    await grip.scrollIntoViewIfNeeded();
-    await this.#approach(stage, grip, pace);
-    const { x, y } = await centerOf(grip);
+    await handle.scrollIntoViewIfNeeded();
+    await this.#approach(stage, handle, pace);
+    const { x, y } = await centerOf(handle);
     const from = y - (await top());
     const by = (await centerOf(target)).y - y;
     await mouse.move(x, y);
@@ -59,7 +59,7 @@ export class Cursor {
     await mouse.move(0, 0);
   }
 
-  async #approach(stage: Stage, locator: Locator, pace: number): Promise<void> {
+  async #approach(stage: DemoStage, locator: Locator, pace: number): Promise<void> {
     const from = this.#at ?? (await centerOf(stage.page.locator('iframe')));
     for (const part of partsOf(GLIDE_FRAMES / pace)) {
       // The target may be moving too.
@@ -84,13 +84,13 @@ function partsOf(frames: number): number[] {
   return Array.from({ length }, (_, i) => (i + 1) / length);
 }
 
-async function centerOf(locator: Locator): Promise<Point> {
+async function centerOf(locator: Locator): Promise<PagePoint> {
   const box = await locator.boundingBox();
   if (box === null) throw new Error('What the demo should click has left the screen.');
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
-async function locate(stage: Stage, name: string): Promise<Locator> {
+async function locate(stage: DemoStage, name: string): Promise<Locator> {
   const { loom } = stage;
   const selector = await stage.remote('selector', name);
   const named = (exact: boolean): Locator =>
@@ -101,14 +101,14 @@ async function locate(stage: Stage, name: string): Promise<Locator> {
 }
 
 /** Whether this names a button that presentation mode (large type) omits. */
-export async function isLeftOut(stage: Stage, name: string): Promise<boolean> {
+export async function isLeftOut(stage: DemoStage, name: string): Promise<boolean> {
   await stage.remote('settle');
   if ((await stage.loom.locator('.present, .schedule-wall').count()) === 0) return false;
   if ((await stage.remote('selector', name)) !== null) return false;
   return (await (await locate(stage, name)).count()) === 0;
 }
 
-async function find(stage: Stage, name: string): Promise<Locator> {
+async function find(stage: DemoStage, name: string): Promise<Locator> {
   const found = (await locate(stage, name)).first();
   await found.waitFor({ timeout: FIND_MS }).catch(() => {
     throw new Error(

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { addressOf } from './demo-address.ts';
+import { demoUrlOf } from './demo-address.ts';
 
 const editionOf = (query: string, exact: boolean, edition?: number): string | null =>
-  addressOf('http://localhost/', query, exact, edition).searchParams.get('edition');
+  demoUrlOf('http://localhost/', query, exact, edition).searchParams.get('edition');
 
 test('an exact demo of a cluster keeps edition 4 unless it names another', () => {
   for (const query of ['', '?bench&seed=2', '#m=1.abc']) {

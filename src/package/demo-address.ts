@@ -8,7 +8,7 @@ import { isLink } from '../lab/recording/is-link.ts';
 /** Exact demos were written for this edition before they could name one, so this value must never change. */
 const UNNAMED_EDITION = 4;
 
-export function addressOf(loom: string, query: string, exact: boolean, edition?: number): URL {
+export function demoUrlOf(loom: string, query: string, exact: boolean, edition?: number): URL {
   const [, search = '', hash = ''] = /^([^#]*)(.*)$/s.exec(query) ?? [];
   const address = new URL(hash, loom);
   const { searchParams } = address;
@@ -40,7 +40,7 @@ const opensCluster = ({ searchParams, hash }: URL): boolean =>
   !searchParams.has('scene') && (hash === '' || isLink(hash));
 
 /** If `scene` names a file that the server lacks, serves it from `folder` or the working directory, and updates the URL. */
-export async function serveOwnLesson(page: Page, address: URL, folder: string): Promise<void> {
+export async function serveCustomLesson(page: Page, address: URL, folder: string): Promise<void> {
   const name = address.searchParams.get('scene') ?? '';
   const path = [resolve(folder, name), resolve(name)].find((each) =>
     statSync(each, { throwIfNoEntry: false })?.isFile(),

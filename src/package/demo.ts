@@ -2,14 +2,14 @@
 // viewers can follow.
 
 import type { Frame, Locator, Page } from 'playwright';
-import type { ScenePlace } from '../browser/protocol/remote.ts';
+import type { RemoteSceneStatus } from '../browser/protocol/remote.ts';
 import type { RunAnswer, UntilAnswer } from '../lab/verbs/answers.ts';
 import { DEMO_VIEWS, isLarge, type DemoView } from '../projections/pictures/views/names.ts';
 import type { Mode } from '../sim/mark.ts';
-import { addressOf, serveOwnLesson } from './demo-address.ts';
-import { Cursor, isLeftOut } from './cursor.ts';
+import { demoUrlOf, serveCustomLesson } from './demo-address.ts';
+import { DemoCursor, isLeftOut } from './cursor.ts';
 import './page.ts';
-import { SENTENCE, Stage } from './stage.ts';
+import { SENTENCE, DemoStage } from './stage.ts';
 import { Take } from './take.ts';
 
 const POLL_MS = 60;
@@ -57,8 +57,8 @@ export class Demo {
   readonly #pace: number;
   readonly #setup: Setup;
   readonly #take: Take;
-  readonly #cursor: Cursor;
-  #opened: Stage | null = null;
+  readonly #cursor: DemoCursor;
+  #opened: DemoStage | null = null;
   #isUnseen = false;
   #isPointing = false;
   #hasHeadlines = false;
@@ -70,7 +70,7 @@ export class Demo {
     this.#pace = pace;
     this.#setup = setup;
     this.#take = setup.take ?? new Take();
-    this.#cursor = new Cursor(this.#take);
+    this.#cursor = new DemoCursor(this.#take);
   }
 
   /** The frame that contains Loom. */
@@ -84,11 +84,11 @@ export class Demo {
     { exact = false, edition, captions = true }: OpenOptions = {},
   ): Promise<void> {
     const { folder = '.', fills = false } = this.#setup;
-    const address = addressOf(this.#address, query, exact, edition);
+    const address = demoUrlOf(this.#address, query, exact, edition);
     const given = address.searchParams;
-    await serveOwnLesson(this.page, address, folder);
+    await serveCustomLesson(this.page, address, folder);
     if (this.#opened !== null) await this.#endCaption();
-    this.#opened = await Stage.open(this.page, address, {
+    this.#opened = await DemoStage.open(this.page, address, {
       exact,
       captions: captions === true,
       fills: fills || exact,
@@ -305,7 +305,7 @@ export class Demo {
     return this.#stage.loom.evaluate(() => window.lab.hash());
   }
 
-  get #stage(): Stage {
+  get #stage(): DemoStage {
     if (this.#opened === null)
       throw new Error("Loom is not open yet. Begin with: await demo.open('?seed=7')");
     return this.#opened;
@@ -418,7 +418,7 @@ export class Demo {
   }
 
   /** Plays until the lesson is between two steps. */
-  async #standing(): Promise<ScenePlace> {
+  async #standing(): Promise<RemoteSceneStatus> {
     for (;;) {
       const place = await this.#stage.remote('scene');
       if (place === null) {

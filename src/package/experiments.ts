@@ -2,10 +2,10 @@
 
 import { must } from '../base/assert.ts';
 import { experimentSvg } from '../experiments/chart/experiment-svg.ts';
-import { cellsOf, columnsOf, experimentCsv } from '../experiments/csv.ts';
+import { cellsOf, csvColumnsOf, experimentCsv } from '../experiments/csv.ts';
 import { readExperiment, withSeeds } from '../experiments/experiment-file.ts';
 import { readExperimentText } from '../experiments/experiment-text.ts';
-import type { Experiment, MeasuredRun, Run } from '../experiments/experiment.ts';
+import type { Experiment, MeasuredRun, ExperimentRun } from '../experiments/experiment.ts';
 import { THIS_THREAD } from '../experiments/jobs.ts';
 import { recordRun } from '../experiments/play-run.ts';
 import { summarize } from '../experiments/results.ts';
@@ -78,8 +78,8 @@ function experimentFrom(source: string | object): Experiment {
   );
 }
 
-function resultsOf(experiment: Experiment, runs: readonly Run[]): ExperimentResults {
-  const columns = columnsOf(experiment);
+function resultsOf(experiment: Experiment, runs: readonly ExperimentRun[]): ExperimentResults {
+  const columns = csvColumnsOf(experiment);
   const named = (cells: readonly ExperimentRow[string][]): ExperimentRow =>
     Object.fromEntries(cells.map((cell, i) => [must(columns[i], 'a column'), cell]));
   const rowOf = (run: MeasuredRun): ExperimentRow => named(cellsOf(experiment, run));

@@ -2,7 +2,7 @@
 
 import { Program } from '../lab/client/program.ts';
 import { ProgramCalls } from '../lab/client/program-calls.ts';
-import type { LabCore } from '../lab/lab-core.ts';
+import type { LabCore } from '../lab/core/lab-core.ts';
 import { beginLine } from '../lab/run-line.ts';
 
 /** A test may install fake timers later, and a bundle for a browser has no `process`. */

@@ -2,14 +2,14 @@
 // as plain data.
 
 import { THIS_THREAD } from '../experiments/jobs.ts';
-import { answerOf, methodWords } from '../experiments/odds/answer.ts';
+import { oddsAnswerOf, methodWords } from '../experiments/odds/answer.ts';
 import { oddsSvg } from '../experiments/odds/chart/odds-chart.ts';
 import { stepLabel } from '../experiments/odds/draw-words.ts';
-import { oddsCsv, oddsOf, otherWay, type Odds } from '../experiments/odds/odds.ts';
+import { oddsCsv, oddsOf, oppositeRun, type Odds } from '../experiments/odds/odds.ts';
 import { runsProblem, usualRuns } from '../experiments/odds/plan.ts';
 import { searchOdds } from '../experiments/odds/search.ts';
 import { recordContinuation } from '../experiments/odds/work/continuations.ts';
-import { surveyRun } from '../experiments/odds/work/survey.ts';
+import { scanRun } from '../experiments/odds/work/scan-run.ts';
 import { readRecording } from '../lab/recording/recording-format.ts';
 import { textOfParts } from '../projections/topics/wording/line.ts';
 
@@ -41,8 +41,8 @@ export interface MeasuredOdds {
 }
 
 async function published(odds: Odds): Promise<MeasuredOdds> {
-  const { headline, paragraphs } = answerOf(odds);
-  const other = otherWay(odds);
+  const { headline, paragraphs } = oddsAnswerOf(odds);
+  const other = oppositeRun(odds);
   return {
     happened: odds.survey.happened,
     answer: [headline, ...paragraphs.map(textOfParts), methodWords(odds)].join('\n'),
@@ -70,7 +70,7 @@ export async function measureOdds(recording: string, options: OddsOptions): Prom
   if (typeof recording !== 'string' || typeof outcome !== 'string')
     throw new TypeError(`measureOdds needs a recording and an outcome, both as text. ${example}`);
   const read = readRecording(recording);
-  const surveyed = read.ok ? await surveyRun({ recording: read.recording, outcome }) : read;
+  const surveyed = read.ok ? await scanRun({ recording: read.recording, outcome }) : read;
   if (!surveyed.ok) throw new TypeError(surveyed.reason);
   const runs = asked ?? usualRuns(surveyed.survey);
   const problem = runsProblem(runs, surveyed.survey);

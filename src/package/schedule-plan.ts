@@ -2,11 +2,11 @@
 
 import { closestWord } from '../base/closest-word.ts';
 import { editionProblem, refuse } from '../lab/recording/recording-format.ts';
-import { ruleNaming } from '../lab/verbs/raft-looks.ts';
+import { ruleNaming } from '../lab/verbs/raft-queries.ts';
 import { suggestion } from '../projections/state/format.ts';
 import { exampleNamed, SCHEDULE_EXAMPLES } from '../schedules/examples.ts';
 import { printSchedule } from '../schedules/notation/print-schedule.ts';
-import { readSchedule, type ScheduleRead } from '../schedules/notation/read-schedule.ts';
+import { readSchedule, type ScheduleParse } from '../schedules/notation/read-schedule.ts';
 import { busiestWriter, txnsOf } from '../schedules/notation/schedule.ts';
 import type { RunPlan } from '../schedules/runs/prepared-cluster.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
@@ -62,7 +62,7 @@ export function readPlan(
   return { ok: true, plan: { schedule, mode, edition, without }, txn };
 }
 
-function readSource(source: string): ScheduleRead {
+function readSource(source: string): ScheduleParse {
   const read = readSchedule(exampleNamed(source)?.text ?? source);
   if (read.ok) return read;
   // A result's `schedule` must parse again, even if its implied commits exceed the step limit.

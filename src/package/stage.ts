@@ -9,14 +9,14 @@ const BAND = 88;
 export const PICTURE_SIZE = { width: 1280, height: 720 };
 export const STAGE_SIZE = { width: PICTURE_SIZE.width, height: PICTURE_SIZE.height + BAND };
 
-export interface StageLook {
+export interface StageOptions {
   readonly exact: boolean;
   readonly captions: boolean;
   /** Whether the stage fills the window instead of using `STAGE_SIZE`. */
   readonly fills: boolean;
 }
 
-export interface Point {
+export interface PagePoint {
   readonly x: number;
   readonly y: number;
 }
@@ -25,7 +25,7 @@ export interface Point {
 const PLAIN_BAND = 'p { background: none; color: inherit; text-align: center; font-weight: 600 }';
 const FIXED_SIZE = `body { width: ${STAGE_SIZE.width}px; height: ${STAGE_SIZE.height}px }`;
 
-const stageHtml = ({ exact, captions, fills }: StageLook): string => `<!doctype html>
+const stageHtml = ({ exact, captions, fills }: StageOptions): string => `<!doctype html>
 <meta charset="utf-8">
 <style>
   html, body { height: 100%; margin: 0; background: var(--paper); color: var(--ink) }
@@ -57,7 +57,7 @@ const UNSEEN =
 const OUTDATED = '.present-foot, .present[data-phase=running] .present-words > *';
 
 /** How much of Loom's own text viewers see. A caption hides all of it, and a moving picture leaves time only for a headline. */
-type Voice = 'all' | 'headline' | 'none';
+type NarrationLevel = 'all' | 'headline' | 'none';
 
 /** This text is only made transparent, so that a script can still read and test it. */
 const SILENT =
@@ -83,26 +83,26 @@ const CAPTION_SIZES = [48, 42, 36, 30, 24];
 /** Releases older than the package have no remote control, and later ones may lack some calls. */
 type WithRemote = Window & { loomRemote?: () => Promise<Partial<Remote>> };
 
-export class Stage {
+export class DemoStage {
   readonly page: Page;
   readonly loom: Frame;
-  readonly look: StageLook;
+  readonly look: StageOptions;
 
-  private constructor(page: Page, loom: Frame, look: StageLook) {
+  private constructor(page: Page, loom: Frame, look: StageOptions) {
     this.page = page;
     this.loom = loom;
     this.look = look;
   }
 
   /** Shows Loom at this address, and waits until it runs. */
-  static async open(page: Page, address: URL, look: StageLook): Promise<Stage> {
+  static async open(page: Page, address: URL, look: StageOptions): Promise<DemoStage> {
     // The stage has Loom's origin, so that it can reach into the frame.
     const stage = new URL('film', address).href;
     await page.route(stage, (route) =>
       route.fulfill({ contentType: 'text/html; charset=utf-8', body: stageHtml(look) }),
     );
     await page.goto(stage);
-    if (look.exact) await page.evaluate(forgetVisits);
+    if (look.exact) await page.evaluate(clearSavedState);
     const [loom = page.mainFrame()] = page.mainFrame().childFrames();
     const response = await loom.goto(address.href).catch(() => null);
     if (response === null || !response.ok() || (await loom.locator('#root').count()) === 0)
@@ -117,7 +117,7 @@ export class Stage {
     });
     await loom.evaluate(keepUnshownSentence, SHOWN_WORDS);
     await page.evaluate(borrowStyles);
-    return new Stage(page, loom, look);
+    return new DemoStage(page, loom, look);
   }
 
   async remote<Name extends keyof Remote>(
@@ -149,8 +149,11 @@ export class Stage {
     );
   }
 
-  async voice(voice: Voice): Promise<void> {
-    await this.loom.evaluate((it) => void (document.documentElement.dataset['voice'] = it), voice);
+  async voice(perspective: NarrationLevel): Promise<void> {
+    await this.loom.evaluate(
+      (it) => void (document.documentElement.dataset['voice'] = it),
+      perspective,
+    );
   }
 
   /** Returns the narrator's headline in large type. It is empty in a lesson, whose text waits for the reader anyway. */
@@ -162,7 +165,7 @@ export class Stage {
   }
 
   /** Null hides the cursor. As `press` goes from 0 to 1, a disk grows under it. */
-  async cursor(at: Point | null, press = 0): Promise<void> {
+  async cursor(at: PagePoint | null, press = 0): Promise<void> {
     const style = at && `translate: ${at.x}px ${at.y}px; --press: ${press}`;
     await this.page.locator('svg').evaluate((cursor, text) => {
       if (text === null) cursor.removeAttribute('style');
@@ -180,7 +183,7 @@ export class Stage {
 }
 
 /** Runs in the page and clears saved state, since a returning workbench user would get an empty cluster and their last speed. */
-function forgetVisits(): void {
+function clearSavedState(): void {
   localStorage.removeItem('loom.tools');
   sessionStorage.clear();
 }

@@ -2,7 +2,7 @@
 // `loom film` extend it.
 
 import { FRAMES_PER_SECOND } from '../browser/protocol/remote.ts';
-import type { Stage } from './stage.ts';
+import type { DemoStage } from './stage.ts';
 
 export const FRAME_MS = 1000 / FRAMES_PER_SECOND;
 /** Every animation and transition in the page finishes within this time. */
@@ -18,22 +18,22 @@ export class Take {
   }
 
   /** This is called after each `open`. */
-  async begin(_stage: Stage): Promise<void> {
+  async begin(_stage: DemoStage): Promise<void> {
     this.#began ??= Date.now();
   }
 
   /** Shows the current picture for one frame. */
-  async frame({ page }: Stage): Promise<void> {
+  async frame({ page }: DemoStage): Promise<void> {
     await page.waitForTimeout(Math.max(0, this.#framedAt + FRAME_MS - Date.now()));
     this.#framedAt = Date.now();
   }
 
-  async hold({ page }: Stage, ms: number): Promise<void> {
+  async hold({ page }: DemoStage, ms: number): Promise<void> {
     await page.waitForTimeout(ms);
   }
 
   /** Waits for running animations to finish. */
-  async finishMotion({ page }: Stage): Promise<void> {
+  async finishMotion({ page }: DemoStage): Promise<void> {
     await page.waitForTimeout(MOTION_MS);
   }
 

@@ -10,7 +10,7 @@ import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { labOf } from '../testing/harness/drivers/lab-of.ts';
 import { foldRecord } from './fold/fold.ts';
-import { hasManyRegions } from './topics/cluster/questions.ts';
+import { hasManyRegions } from './topics/cluster/selectors.ts';
 import { listRecord, newEventList } from './explanations/events/event-list.ts';
 import { clock } from './state/format.ts';
 import { lineText } from './topics/wording/line.ts';

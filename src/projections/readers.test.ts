@@ -7,7 +7,7 @@ import { foldRecord } from './fold/fold.ts';
 import { keepWorld } from './state/copy-on-write.ts';
 import { newWorld, type World } from './state/world.ts';
 import { listRecord, newEventList, type EventList } from './explanations/events/event-list.ts';
-import { doomWords } from './topics/network/loss-words.ts';
+import { pendingLossWords } from './topics/network/loss-words.ts';
 import { clock, commas, duration, listed, percent, shown } from './state/format.ts';
 import { lineKey, lineText } from './topics/wording/line.ts';
 import { storyOf } from './explanations/story/story.ts';
@@ -99,7 +99,7 @@ describe('the picture "ring", in words', () => {
 
   test('the reason of a doom', () => {
     const doomed = world.flights.find(({ kind, to }) => kind === 'vote' && to === 's1');
-    expect(doomed && doomWords(doomed)).toContain('S1 is down');
+    expect(doomed && pendingLossWords(doomed)).toContain('S1 is down');
   });
 });
 

@@ -11,7 +11,7 @@ import { listOrders } from '../schedules/notation/orders.ts';
 import { printStep } from '../schedules/notation/print-schedule.ts';
 import { programsOf, txnsOf } from '../schedules/notation/schedule.ts';
 import { endValues } from '../schedules/runs/outcome.ts';
-import { resultOf } from '../schedules/runs/play-orders.ts';
+import { orderResultOf } from '../schedules/runs/play-orders.ts';
 import { SchedulePlayer } from '../schedules/runs/schedule-player.ts';
 import { PUZZLES } from './built-in.ts';
 import { isLockable, listFixes, planOfPuzzle, unchangedFix } from './fixes.ts';
@@ -100,7 +100,7 @@ test(
       const sums = { all: 0, broken: 0 };
       const start = await SchedulePlayer.start(planOfPuzzle(puzzle));
       for await (const { chance, player } of endings(start)) {
-        const isBroken = happensIn(resultOf(player), puzzle.breaksWith);
+        const isBroken = happensIn(orderResultOf(player), puzzle.breaksWith);
         expect(HARMS[puzzle.id]!(player), puzzle.id).toBe(isBroken);
         sums.all += chance;
         if (isBroken) sums.broken += chance;

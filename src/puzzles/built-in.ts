@@ -1,7 +1,7 @@
 // Parses the built-in puzzles in the same way as a teacher's puzzle file.
 
 import { assert } from '../base/assert.ts';
-import type { Text } from '../language/authored.ts';
+import type { LocalizedText } from '../language/authored.ts';
 import { PUZZLE_FILES } from './built-in-files.ts';
 import { PUZZLE_FORMAT, type Puzzle } from './puzzle.ts';
 import { readPuzzle } from './read-puzzle.ts';
@@ -20,7 +20,14 @@ export const puzzleNamed = (id: string): Puzzle | undefined =>
   PUZZLES.find((puzzle) => puzzle.id === id);
 
 /** Returns all of a puzzle's user-visible text, as its author wrote it. */
-export const textsOfPuzzle = ({ title, story, roles, harm, hints, afterword }: Puzzle): Text[] =>
+export const textsOfPuzzle = ({
+  title,
+  story,
+  roles,
+  harm,
+  hints,
+  afterword,
+}: Puzzle): LocalizedText[] =>
   [title, story, ...roles, harm, ...hints.break, ...hints.fix, afterword].filter(
     (text) => text !== null,
   );

@@ -11,7 +11,7 @@ import {
   txnsOf,
   type ScheduleStep,
 } from '../schedules/notation/schedule.ts';
-import { literalOf, ownValues, unknownNames } from '../schedules/notation/step-values.ts';
+import { literalOf, defaultWriteValues, unknownNames } from '../schedules/notation/step-values.ts';
 import type { RunPlan } from '../schedules/runs/prepared-cluster.ts';
 import { FIXES_MAX, type Puzzle, type PuzzleFix } from './puzzle.ts';
 
@@ -31,8 +31,8 @@ export const unchangedFix = (puzzle: Puzzle): PuzzleFix => ({
   programs: programsOf(puzzle.schedule).map((program) => [...program.keys()]),
 });
 
-export const isReordered = (places: readonly number[]): boolean =>
-  places.some((place, index) => place !== index);
+export const isReordered = (positions: readonly number[]): boolean =>
+  positions.some((position, index) => position !== index);
 
 /** The ids of the reads whose lock the fix adds or removes. */
 export function toggledReads(puzzle: Puzzle, { locked }: PuzzleFix): string[] {
@@ -64,15 +64,15 @@ function unreadName(
 function canFollow(
   puzzle: Puzzle,
   program: readonly ScheduleStep[],
-  places: readonly number[],
+  positions: readonly number[],
   next: number,
 ): boolean {
   const step = program[next];
-  const displaced = program[places.length];
-  if (step === undefined || displaced === undefined || places.includes(next)) return false;
+  const displaced = program[positions.length];
+  if (step === undefined || displaced === undefined || positions.includes(next)) return false;
   const mayMove = puzzle.allowed.moves && isMovable(step) && isMovable(displaced);
-  const earlier = places.flatMap((place) => program[place] ?? []);
-  return (next === places.length || mayMove) && unreadName(puzzle, earlier, step) === undefined;
+  const earlier = positions.flatMap((position) => program[position] ?? []);
+  return (next === positions.length || mayMove) && unreadName(puzzle, earlier, step) === undefined;
 }
 
 export function isAllowed(puzzle: Puzzle, fix: PuzzleFix): boolean {
@@ -85,10 +85,12 @@ export function isAllowed(puzzle: Puzzle, fix: PuzzleFix): boolean {
     (allowed.locks || toggledReads(puzzle, fix).length === 0) &&
     fix.programs.length === programs.length &&
     programs.every((program, who) => {
-      const places = fix.programs[who] ?? [];
+      const positions = fix.programs[who] ?? [];
       return (
-        places.length === program.length &&
-        places.every((next, count) => canFollow(puzzle, program, places.slice(0, count), next))
+        positions.length === program.length &&
+        positions.every((next, count) =>
+          canFollow(puzzle, program, positions.slice(0, count), next),
+        )
       );
     })
   );
@@ -98,7 +100,7 @@ export function isAllowed(puzzle: Puzzle, fix: PuzzleFix): boolean {
 export function planOfPuzzle(puzzle: Puzzle, fix: PuzzleFix = unchangedFix(puzzle)): RunPlan {
   const { schedule, edition } = puzzle;
   const ids = stepIds(schedule);
-  const own = ownValues(schedule);
+  const own = defaultWriteValues(schedule);
   const hasMoves = fix.programs.some(isReordered);
   const changed = (id: string): ScheduleStep => {
     const index = ids.indexOf(id);
@@ -115,16 +117,18 @@ export function planOfPuzzle(puzzle: Puzzle, fix: PuzzleFix = unchangedFix(puzzl
 
 /** For each step of `planOfPuzzle`, its id in the puzzle's own schedule. */
 export const idsInFix = ({ schedule }: Puzzle, { programs }: PuzzleFix): string[] =>
-  txnsOf(schedule).flatMap((txn, who) => programs[who]?.map((place) => `${txn}.${place}`) ?? []);
+  txnsOf(schedule).flatMap(
+    (txn, who) => programs[who]?.map((position) => `${txn}.${position}`) ?? [],
+  );
 
 /** Returns a program's allowed step orders, stopping once there are more than `FIXES_MAX`. */
 function arrangementsOf(puzzle: Puzzle, program: readonly ScheduleStep[]): number[][] {
   const found: number[][] = [];
-  const extend = (places: number[]): void => {
-    if (places.length === program.length) found.push(places);
+  const extend = (positions: number[]): void => {
+    if (positions.length === program.length) found.push(positions);
     for (const next of program.keys())
-      if (found.length <= FIXES_MAX && canFollow(puzzle, program, places, next))
-        extend([...places, next]);
+      if (found.length <= FIXES_MAX && canFollow(puzzle, program, positions, next))
+        extend([...positions, next]);
   };
   extend([]);
   return found;
@@ -143,7 +147,7 @@ export function listFixes(puzzle: Puzzle): PuzzleFix[] | null {
     const arrangements = arrangementsOf(puzzle, program);
     if (fixes.length * arrangements.length > FIXES_MAX) return null;
     fixes = fixes.flatMap((fix) =>
-      arrangements.map((places) => ({ ...fix, programs: fix.programs.with(who, places) })),
+      arrangements.map((positions) => ({ ...fix, programs: fix.programs.with(who, positions) })),
     );
   }
   const counts = new Map(fixes.map((fix) => [fix, countChanges(puzzle, fix)]));
@@ -152,8 +156,10 @@ export function listFixes(puzzle: Puzzle): PuzzleFix[] | null {
 
 /** A move counts once for each step that it passes. */
 export function countChanges(puzzle: Puzzle, fix: PuzzleFix): number {
-  const passed = fix.programs.flatMap((places) =>
-    places.flatMap((place, index) => places.slice(index).filter((later) => later < place)),
+  const passed = fix.programs.flatMap((positions) =>
+    positions.flatMap((position, index) =>
+      positions.slice(index).filter((later) => later < position),
+    ),
   );
   return Number(fix.mode !== puzzle.mode) + toggledReads(puzzle, fix).length + passed.length;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LOCKING_FIX as FIX, puzzleWith } from '../testing/fixtures/own-puzzle.ts';
+import { LOCKING_FIX as FIX, puzzleWith } from '../testing/fixtures/custom-puzzle.ts';
 import { unchangedFix } from './fixes.ts';
 import { checkPuzzle, findFlaw, judgeAnswer, keepsWork } from './judge-puzzle.ts';
 import type { PuzzleAnswer } from './puzzle.ts';

@@ -1,6 +1,6 @@
 // Translates a puzzle's text into the user's language, and describes its goals and a student's fix.
 
-import { ownedText, type Text } from '../language/authored.ts';
+import { ownedText, type LocalizedText } from '../language/authored.ts';
 import { paragraph, t } from '../language/translate.ts';
 import { listed, shown } from '../projections/state/format.ts';
 import { stepIds } from '../schedules/notation/edit-schedule.ts';
@@ -10,7 +10,7 @@ import { plannedLabel } from '../schedules/pictures/schedule-table.ts';
 import { isAllowed, isMovable, isReordered, planOfPuzzle, toggledReads } from './fixes.ts';
 import type { Hazard, Puzzle, PuzzleFix } from './puzzle.ts';
 
-export const puzzleText = ({ id }: Pick<Puzzle, 'id'>, text: Text): string =>
+export const puzzleText = ({ id }: Pick<Puzzle, 'id'>, text: LocalizedText): string =>
   ownedText('puzzle', id, text);
 
 export const puzzleTitle = (puzzle: Pick<Puzzle, 'id' | 'title'>): string =>

@@ -2,7 +2,7 @@
 // (puzzles.md)
 
 import * as v from 'valibot';
-import type { Text } from '../language/authored.ts';
+import type { LocalizedText } from '../language/authored.ts';
 import { MODES, type Mode } from '../sim/mark.ts';
 import { STEPS_MAX, TRANSACTIONS_MAX, type Schedule } from '../schedules/notation/schedule.ts';
 import type { OrderResult } from '../schedules/runs/play-orders.ts';
@@ -30,10 +30,10 @@ interface AllowedChanges {
 
 export interface Puzzle {
   readonly id: string;
-  readonly title: Text;
-  readonly story: Text;
+  readonly title: LocalizedText;
+  readonly story: LocalizedText;
   /** What each transaction does, in the order of `txnsOf`. There may be fewer, or none. */
-  readonly roles: readonly Text[];
+  readonly roles: readonly LocalizedText[];
   /** The programs in serial order. */
   readonly schedule: Schedule;
   readonly mode: Mode;
@@ -41,12 +41,12 @@ export interface Puzzle {
   /** An order in which this happens breaks the puzzle. */
   readonly breaksWith: Hazard;
   /** Describes `breaksWith` in the story's terms, such as “Seat 7 is sold twice.” */
-  readonly harm: Text | null;
+  readonly harm: LocalizedText | null;
   /** A fix has to rule these out too, besides `breaksWith` and a wrong result. */
   readonly avoid: readonly Hazard[];
   readonly allowed: AllowedChanges;
-  readonly hints: Readonly<Record<PuzzleHalf, readonly Text[]>>;
-  readonly afterword: Text | null;
+  readonly hints: Readonly<Record<PuzzleHalf, readonly LocalizedText[]>>;
+  readonly afterword: LocalizedText | null;
 }
 
 export type PuzzleHalf = 'break' | 'fix';

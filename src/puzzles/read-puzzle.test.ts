@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { OWN_PUZZLE, puzzleWith } from '../testing/fixtures/own-puzzle.ts';
+import { CUSTOM_PUZZLE, puzzleWith } from '../testing/fixtures/custom-puzzle.ts';
 import { PUZZLES } from './built-in.ts';
 import { listFixes } from './fixes.ts';
 import { puzzleFragment, readPuzzleLink } from './puzzle-link.ts';
@@ -39,7 +39,7 @@ test.each<[object, string]>([
   [{ allow: { modes: ['pessimistic'] } }, 'needs something to change'],
   [{ edition: 99 }, 'no edition 99'],
 ])('%j is refused', (fields, reason) => {
-  expect(readPuzzle({ ...OWN_PUZZLE, ...fields })).toMatchObject({
+  expect(readPuzzle({ ...CUSTOM_PUZZLE, ...fields })).toMatchObject({
     reason: expect.stringContaining(reason),
   });
 });

@@ -15,7 +15,7 @@ import { readShape } from '../lab/syntax/schema-problem.ts';
 import { t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
 import { anyCase, slug, text, words } from '../scenes/field-schemas.ts';
-import { LONGEST } from '../scenes/scene-text.ts';
+import { SCENE_LENGTH_MAX } from '../scenes/scene-yaml.ts';
 import { readYaml, type YamlRead } from '../scenes/yaml-text.ts';
 import { MODES } from '../sim/mark.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
@@ -43,7 +43,7 @@ const listOf = <Item extends v.GenericSchema>(item: Item, most: number) =>
   v.optional(
     v.pipe(
       v.unknown(),
-      v.transform((given): unknown[] => (Array.isArray(given) ? given : [given])),
+      v.transform((input): unknown[] => (Array.isArray(input) ? input : [input])),
       v.array(item),
       v.maxLength(most, () => t('has more than {most} items. Remove some', { most })),
     ),
@@ -87,7 +87,7 @@ export const PuzzleSchema = v.strictObject({
   allow: v.strictObject({
     modes: v.pipe(
       v.optional(v.unknown(), []),
-      v.transform((given) => (given === true ? [...MODES] : given === false ? [] : given)),
+      v.transform((input) => (input === true ? [...MODES] : input === false ? [] : input)),
       listOf(mode, MODES.length),
     ),
     locks: v.optional(v.boolean(), false),
@@ -181,11 +181,11 @@ export const isPuzzleText = (saved: string): boolean =>
 
 /** Reads YAML or JSON. Each error includes its line number. */
 export function readPuzzleText(saved: string): YamlRead<{ readonly puzzle: Puzzle }> {
-  if (saved.length > LONGEST)
+  if (saved.length > SCENE_LENGTH_MAX)
     return refuse(
       t('The puzzle has {length} characters, and Loom reads at most {most}.', {
         length: saved.length,
-        most: LONGEST,
+        most: SCENE_LENGTH_MAX,
       }),
     );
   return readYaml<{ readonly puzzle: Puzzle }>(saved, t('A puzzle'), readPuzzle, ALIASES_MAX);

@@ -4,7 +4,7 @@
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
 import type { Mode } from '../sim/mark.ts';
-import { orderOf } from '../schedules/notation/orders.ts';
+import { interleavingOf } from '../schedules/notation/orders.ts';
 import { printStep } from '../schedules/notation/print-schedule.ts';
 import { readSchedule } from '../schedules/notation/read-schedule.ts';
 import {
@@ -27,8 +27,8 @@ export function readOrder({ schedule }: Puzzle, typed: string): Read<{ readonly 
   const txns = txnsOf(schedule);
   const isShort = txns.every((txn) => txn < 10);
   const turns = typed.match(isShort ? /[^\sT,]/gi : /[^\sT,]+/gi) ?? [];
-  const left = orderOf(schedule).split('');
-  const given: string[] = [];
+  const left = interleavingOf(schedule).split('');
+  const taken: string[] = [];
   for (const [place, turn] of turns.entries()) {
     const at = left.indexOf(`${txns.indexOf(Number(turn))}`);
     if (at < 0)
@@ -38,9 +38,9 @@ export function readOrder({ schedule }: Puzzle, typed: string): Read<{ readonly 
           { number: place + 1, turn, example: [...txns, ...txns].join(',') },
         ),
       );
-    given.push(...left.splice(at, 1));
+    taken.push(...left.splice(at, 1));
   }
-  return { ok: true, order: [...given, ...left].join('') };
+  return { ok: true, order: [...taken, ...left].join('') };
 }
 
 /** A locking read counts as the same step as a plain read, and spaces in an expression are ignored. */

@@ -11,7 +11,7 @@ import { readScript } from '../lab/recording/script.ts';
 import { quotesNote } from '../lab/syntax/curly-quotes.ts';
 import { checkScene } from './check-scene.ts';
 import { playScene } from './play-scene.ts';
-import { readSceneText } from './scene-text.ts';
+import { readSceneText } from './scene-yaml.ts';
 import { recordingOfScript } from './script-recording.ts';
 import { typosOf } from './scene-typos.ts';
 

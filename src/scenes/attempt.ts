@@ -1,19 +1,19 @@
 // Defines the progress of a student's attempt at a challenge, and explains why an attempt has not solved it.
 
 import { must } from '../base/assert.ts';
-import type { Text } from '../language/authored.ts';
+import type { LocalizedText } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
 import type { Scene } from './scene-format.ts';
 import { sceneText } from './scene-words.ts';
-import { foulWords, type Foul } from '../lab/commands/allowance.ts';
+import { allowanceWords, type AllowanceViolation } from '../lab/commands/allowance.ts';
 
 /** For `never`, `index` identifies the challenge's forbidden condition that became true. */
 type AttemptFailure =
-  | Foul
+  | AllowanceViolation
   | { readonly kind: 'time-over' }
   | { readonly kind: 'never'; readonly index: number };
 
-export interface Attempt {
+export interface ChallengeAttempt {
   /** For each goal, when it was met in milliseconds, or null if not yet. A goal for the end counts only while it holds. */
   readonly goals: readonly (number | null)[];
   /** The names of the violated invariants. */
@@ -26,7 +26,7 @@ export interface Attempt {
   /** When the challenge was solved, in milliseconds, or null if it is unsolved. */
   readonly solvedAt: number | null;
   /** The challenge's explanation of why the solution worked. Null if it is unsolved or no explanation fits. */
-  readonly because: Text | null;
+  readonly because: LocalizedText | null;
   /** The time limit's deadline in milliseconds, or null if there is no limit. */
   readonly endsAt: number | null;
 }
@@ -40,12 +40,12 @@ export function attemptFailureWords(scene: Scene, failure: AttemptFailure): stri
     case 'time-over':
       return t('The time is over.');
     default:
-      return foulWords(failure, { allow });
+      return allowanceWords(failure, { allow });
   }
 }
 
 /** Why an attempt that has not failed is not solved either. */
-export function unmetOf(scene: Scene, attempt: Attempt): string[] {
+export function unmetGoals(scene: Scene, attempt: ChallengeAttempt): string[] {
   const { goals } = must(scene.challenge, 'a challenge');
   const left = goals
     .filter((_, i) => attempt.goals[i] === null)

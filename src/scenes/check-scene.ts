@@ -5,12 +5,12 @@ import { must } from '../base/assert.ts';
 import { problemWords } from '../lab/syntax/field-path.ts';
 import { t } from '../language/translate.ts';
 import { guessingProblems } from './guessing.ts';
-import { unmetOf, attemptFailureWords } from './attempt.ts';
-import { playScene, type Played } from './play-scene.ts';
+import { unmetGoals, attemptFailureWords } from './attempt.ts';
+import { playScene, type PlayedScene } from './play-scene.ts';
 import type { Referee } from './referee.ts';
 import type { Scene } from './scene-format.ts';
 import { typosOf } from './scene-typos.ts';
-import { warningsOf, type Finding } from './scene-warnings.ts';
+import { warningsOf, type SceneFinding } from './scene-warnings.ts';
 import { failureWords, type StepFailed } from './scene-run.ts';
 import { checkTries } from './check-tries.ts';
 import { checkSchedules } from './check-schedules.ts';
@@ -18,11 +18,11 @@ import { sceneText } from './scene-words.ts';
 import { translationProblems } from './scene-translations.ts';
 
 /** Virtual time that a challenge gets to settle after the last line of an attempt. */
-const SETTLES = 30_000_000;
-const STRETCH = 100_000;
+const SETTLE_TIME = 30_000_000;
+const SETTLE_STEP = 100_000;
 
 /** Pass `played` if the whole scene has already been played. */
-export async function checkScene(scene: Scene, played?: Played): Promise<Finding[]> {
+export async function checkScene(scene: Scene, played?: PlayedScene): Promise<SceneFinding[]> {
   const typos = [...typosOf(scene), ...translationProblems(scene)].map((typo) => ({
     ok: false,
     says: problemWords(typo, scene),
@@ -31,21 +31,24 @@ export async function checkScene(scene: Scene, played?: Played): Promise<Finding
 }
 
 /** Runs the checks that need a cluster. */
-export async function checkPlay(scene: Scene, { steps, lab }: Played): Promise<Finding[]> {
+export async function checkPlay(
+  scene: Scene,
+  { steps, lab }: PlayedScene,
+): Promise<SceneFinding[]> {
   if (steps.some((step) => !step.ok)) return failuresOf(scene, steps);
   const questions = scene.script.filter(({ ask }) => ask !== null).length;
   return [
     { ok: true, says: summary(steps.length, questions) },
     ...winners(scene, steps),
     ...rightWithWhy(scene, steps),
-    ...guessingProblems(scene, steps).map((problem): Finding => ({
+    ...guessingProblems(scene, steps).map((problem): SceneFinding => ({
       ok: true,
       isAdvice: true,
       says: problem.message,
       path: problem.path,
     })),
     ...warningsOf(scene, lab.world),
-    ...(await checkWorlds(scene)),
+    ...(await checkVariants(scene)),
     ...(await checkTries(scene)),
     ...(await checkSchedules(scene)),
     ...(await checkChallenge(scene)),
@@ -55,7 +58,7 @@ export async function checkPlay(scene: Scene, { steps, lab }: Played): Promise<F
 export function failureFinding(
   { script }: Scene,
   failed: StepFailed,
-): Required<Omit<Finding, 'isAdvice'>> {
+): Required<Omit<SceneFinding, 'isAdvice'>> {
   const field = (failed.place.match(/[\w$]+/g) ?? []).map((part) =>
     /^\d+$/.test(part) ? Number(part) : part,
   );
@@ -67,8 +70,11 @@ export function failureFinding(
 const FAILURES_MAX = 10;
 
 /** Expectations and answers do not affect the run, so a failing one is removed and the scene is played again. */
-export async function failuresOf(whole: Scene, played?: Played['steps']): Promise<Finding[]> {
-  const failures: Finding[] = [];
+export async function failuresOf(
+  whole: Scene,
+  played?: PlayedScene['steps'],
+): Promise<SceneFinding[]> {
+  const failures: SceneFinding[] = [];
   let { script } = whole;
   let steps = played ?? (await playScene(whole)).steps;
   for (let last = steps.at(-1); last?.ok === false; last = steps.at(-1)) {
@@ -98,7 +104,7 @@ const summary = (steps: number, questions: number): string =>
       );
 
 /** Only the author can tell whether the option that wins is the one that was meant. */
-const winners = (scene: Scene, steps: Played['steps']): Finding[] =>
+const winners = (scene: Scene, steps: PlayedScene['steps']): SceneFinding[] =>
   scene.script.flatMap(({ id, ask }, i) => {
     const step = steps[i];
     const right = ask?.options.find((option) => step?.ok && option.id === step.answer);
@@ -112,7 +118,7 @@ const winners = (scene: Scene, steps: Played['steps']): Finding[] =>
   });
 
 /** Only wrong answers show their `why`, so a right one that has it was meant to be wrong. */
-const rightWithWhy = ({ script }: Scene, steps: Played['steps']): Finding[] =>
+const rightWithWhy = ({ script }: Scene, steps: PlayedScene['steps']): SceneFinding[] =>
   script.flatMap(({ id, ask }, i) => {
     const step = steps[i];
     const right = ask?.options.find((option) => step?.ok && option.id === step.answer);
@@ -124,8 +130,8 @@ const rightWithWhy = ({ script }: Scene, steps: Played['steps']): Finding[] =>
     return [{ ok: false, says, path: ['script', i, 'ask', 'answer'] }];
   });
 
-async function checkWorlds(scene: Scene): Promise<Finding[]> {
-  const findings: Finding[] = [];
+async function checkVariants(scene: Scene): Promise<SceneFinding[]> {
+  const findings: SceneFinding[] = [];
   for (const [i, { id, ask }] of scene.script.entries())
     for (const [j, option] of (ask?.options ?? []).entries()) {
       if (option.world === null) continue;
@@ -160,10 +166,10 @@ async function checkWorlds(scene: Scene): Promise<Finding[]> {
   return findings;
 }
 
-async function checkChallenge(scene: Scene): Promise<Finding[]> {
+async function checkChallenge(scene: Scene): Promise<SceneFinding[]> {
   if (scene.challenge === null) return [];
   const { solution, wrong } = scene.challenge;
-  const findings: Finding[] = [];
+  const findings: SceneFinding[] = [];
   const attempts = [
     ...solution.map(
       (lines, i) =>
@@ -194,7 +200,7 @@ export const attemptWith = async (
 
 /** Runs the attempt in a scene that the caller has already played, so that the caller can then take its recording. */
 export async function attemptIn(
-  { lab, referee }: Played,
+  { lab, referee }: PlayedScene,
   scene: Scene,
   lines: readonly string[],
 ): Promise<{ readonly solved: boolean; readonly says: string }> {
@@ -217,13 +223,13 @@ export async function attemptIn(
       says: t('solved in {actions, plural, one {# action} other {# actions}}', { actions }),
     };
   if (failed !== null) return { solved: false, says: attemptFailureWords(scene, failed) };
-  const goals = unmetOf(scene, judge.attempt).join('; ');
+  const goals = unmetGoals(scene, judge.attempt).join('; ');
   return { solved: false, says: t('not solved: {goals}', { goals }) };
 }
 
-async function settle(lab: Played['lab'], referee: Referee): Promise<void> {
-  for (let passed = 0; passed < SETTLES; passed += STRETCH) {
+async function settle(lab: PlayedScene['lab'], referee: Referee): Promise<void> {
+  for (let passed = 0; passed < SETTLE_TIME; passed += SETTLE_STEP) {
     if (referee.attempt.solvedAt !== null || referee.attempt.failed !== null) return;
-    await lab.pass(STRETCH);
+    await lab.pass(SETTLE_STEP);
   }
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { checkScene } from './check-scene.ts';
-import { readSceneText } from './scene-text.ts';
+import { readSceneText } from './scene-yaml.ts';
 
 async function problemsWith(fields: string): Promise<string[]> {
   const read = readSceneText(`format: loom/1

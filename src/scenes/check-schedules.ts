@@ -5,11 +5,11 @@ import { t } from '../language/translate.ts';
 import { ALL_MODES_MAX, listOrders } from '../schedules/notation/orders.ts';
 import { playOrders } from '../schedules/runs/play-orders.ts';
 import { editionOf, type Scene } from './scene-format.ts';
-import type { Finding } from './scene-warnings.ts';
+import type { SceneFinding } from './scene-warnings.ts';
 import { planOfStep } from './step-schedule.ts';
 
-export async function checkSchedules(scene: Scene): Promise<Finding[]> {
-  const findings: Finding[] = [];
+export async function checkSchedules(scene: Scene): Promise<SceneFinding[]> {
+  const findings: SceneFinding[] = [];
   for (const [i, { id: step, schedule }] of scene.script.entries()) {
     if (schedule === undefined) continue;
     const path = ['script', i, 'schedule'];

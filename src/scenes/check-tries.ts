@@ -5,21 +5,21 @@ import { paragraph, t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
 import type { World } from '../projections/state/world.ts';
 import { handleAdvice } from './handle-advice.ts';
-import type { Handle, HandleValue, Scene, Try } from './scene-format.ts';
+import type { TryHandle, HandleValue, Scene, StepTry } from './scene-format.ts';
 import { pictureOf } from './scene-picture.ts';
-import { withMove, type Move } from './scene-try.ts';
-import type { Finding } from './scene-warnings.ts';
+import { withMove, type HandleMove } from './scene-try.ts';
+import type { SceneFinding } from './scene-warnings.ts';
 import { startTry, type TryPlayer } from './try-player.ts';
 
 interface Checked {
   /** The id of the lesson step that contains the `try`. */
   readonly step: string;
-  readonly tried: Try;
+  readonly tried: StepTry;
   readonly player: TryPlayer;
 }
 
-export async function checkTries(scene: Scene): Promise<Finding[]> {
-  const findings: Finding[] = [];
+export async function checkTries(scene: Scene): Promise<SceneFinding[]> {
+  const findings: SceneFinding[] = [];
   for (const [i, { id: step, try: tried }] of scene.script.entries()) {
     if (tried === undefined) continue;
     const checked = { step, tried, player: await startTry(scene, i) };
@@ -48,9 +48,9 @@ export async function checkTries(scene: Scene): Promise<Finding[]> {
  */
 async function checkHandle(
   { step, tried, player }: Checked,
-  { name, values }: Handle,
+  { name, values }: TryHandle,
   nodes: Set<string>,
-): Promise<Finding> {
+): Promise<SceneFinding> {
   const refused: HandleValue[] = [];
   for (const value of values) {
     const played = await player.play([{ name, value }]);
@@ -85,7 +85,7 @@ const RUNS_MAX = 600;
  * Returns a key by which the search recognizes similar cluster states. It lists the nodes' statuses without their
  * names, so killing S2 and killing S3 give the same key.
  */
-const situationOf = ({ nodes }: World): string =>
+const statusKeyOf = ({ nodes }: World): string =>
   Object.values(nodes)
     .map(({ status }) => status)
     .toSorted()
@@ -96,14 +96,14 @@ const situationOf = ({ nodes }: World): string =>
  * sequence, so with many controls it reaches a depth of only about two moves. The second goes deeper, because it
  * extends a sequence only if it led to a new combination of node statuses.
  */
-async function checkGoal({ step, tried, player }: Checked): Promise<Finding> {
+async function checkGoal({ step, tried, player }: Checked): Promise<SceneFinding> {
   const choices = tried.handles.flatMap(({ name, values }) =>
     values.map((value) => ({ name, value })),
   );
   const played = new Set<string>();
-  const situations = new Set<string>();
-  const broad: Move[][] = [[]];
-  const deep: Move[][] = [];
+  const statusKeys = new Set<string>();
+  const broad: HandleMove[][] = [[]];
+  const deep: HandleMove[][] = [];
   while (played.size < RUNS_MAX) {
     const moves = (played.size % 2 === 1 ? deep.shift() : undefined) ?? broad.shift();
     if (moves === undefined) break;
@@ -113,11 +113,11 @@ async function checkGoal({ step, tried, player }: Checked): Promise<Finding> {
     const { meetsGoal, refused, run } = (await player.play(moves)).tried;
     if (meetsGoal) return goalMet(step, moves);
     if (refused !== null) continue;
-    const situation = situationOf(run.world);
+    const statusKey = statusKeyOf(run.world);
     const longer = choices.map((move) => withMove(tried, moves, move));
     broad.push(...longer);
-    if (!situations.has(situation)) deep.push(...longer);
-    situations.add(situation);
+    if (!statusKeys.has(statusKey)) deep.push(...longer);
+    statusKeys.add(statusKey);
   }
   const says = t(
     'step {step}: {runs, plural, one {no run} other {none of # runs}} achieved the try’s goal. Make sure that its handles can make `when` true',
@@ -126,7 +126,7 @@ async function checkGoal({ step, tried, player }: Checked): Promise<Finding> {
   return { ok: true, isAdvice: true, says };
 }
 
-function goalMet(step: string, moves: readonly Move[]): Finding {
+function goalMet(step: string, moves: readonly HandleMove[]): SceneFinding {
   if (moves.length === 0) {
     const says = t(
       'step {step}: the try’s goal holds before any move. Make `when` ask for something that a handle changes',

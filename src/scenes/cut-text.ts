@@ -4,7 +4,7 @@
 import { isMap, isPair, isScalar, isSeq, visit, type Document, type Scalar } from 'yaml';
 import { t } from '../language/translate.ts';
 
-export interface Cut {
+export interface TruncatedText {
   /** The offset in the scene's text. */
   readonly at: number;
   readonly message: string;
@@ -21,8 +21,8 @@ const isPlain = (node: unknown): node is Scalar => isScalar(node) && node.type =
 const wordsOf = ({ source = '' }: Scalar): string => source;
 const shown = (text: string): string => `"${text.length > 70 ? `…${text.slice(-70)}` : text}"`;
 
-export function cutsIn(document: Document.Parsed, text: string): Cut[] {
-  const cuts: Cut[] = [];
+export function cutsIn(document: Document.Parsed, text: string): TruncatedText[] {
+  const cuts: TruncatedText[] = [];
   const comma = (before: Scalar, after: Scalar) => {
     const at = before.range?.[0] ?? 0;
     const end = after.range?.[1] ?? 0;
@@ -61,7 +61,7 @@ export function cutsIn(document: Document.Parsed, text: string): Cut[] {
           .map(wordsOf);
         if (!isPlain(before) || !isPlain(after)) continue;
         const pair = text.slice(before.range?.[0], after.range?.[1]);
-        if (isOneNumber(pair, isSpaced) || goesOn(wordsOf(before), later, field))
+        if (isOneNumber(pair, isSpaced) || continuesInNext(wordsOf(before), later, field))
           comma(before, after);
       }
     }
@@ -74,14 +74,14 @@ const isOneNumber = (pair: string, isSpaced: boolean): boolean =>
   NUMBER_WITH_COMMA.test(pair) && (isSpaced || /,0\d/.test(pair));
 
 /** Whether an item of a list between brackets reads as if the next one were its second half. */
-function goesOn(before: string, later: readonly string[], field: string): boolean {
+function continuesInNext(before: string, later: readonly string[], field: string): boolean {
   if (before.split('(').length > before.split(')').length) return true;
   if (!SENTENCES.test(field) || ENDS.test(before)) return false;
   return !/^\p{Lu}/u.test(later[0] ?? '') || later.some((each) => ENDS.test(each));
 }
 
 /** An intentional comment has a space after its `#`, and follows text that looks finished. */
-function atHash(node: Scalar, field: string, text: string): Cut[] {
+function atHash(node: Scalar, field: string, text: string): TruncatedText[] {
   const isSentence = SENTENCES.test(field);
   if (!isPlain(node) || !(isSentence || LABELS.test(field))) return [];
   const [at = 0, end = 0] = node.range ?? [];
@@ -97,7 +97,7 @@ function atHash(node: Scalar, field: string, text: string): Cut[] {
   return isCut ? [{ at, message }] : [];
 }
 
-function atTag({ tag, range }: Scalar): Cut[] {
+function atTag({ tag, range }: Scalar): TruncatedText[] {
   if (tag?.startsWith('!') !== true) return [];
   const message = t(
     'YAML takes a `!` at the start for a tag, and drops it. Put the whole text in quotes.',

@@ -1,6 +1,6 @@
 import { assert, expect, test } from 'vitest';
 import { checkDraft } from './draft-check.ts';
-import { onLines, readSceneText } from './scene-text.ts';
+import { onLines, readSceneText } from './scene-yaml.ts';
 
 const LESSON = `format: loom/1
 id: mine

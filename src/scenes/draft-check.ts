@@ -5,7 +5,7 @@ import { checkPlay, failureFinding } from './check-scene.ts';
 import { playScene } from './play-scene.ts';
 import type { Scene } from './scene-format.ts';
 import type { FieldProblem } from '../lab/syntax/field-path.ts';
-import type { Finding } from './scene-warnings.ts';
+import type { SceneFinding } from './scene-warnings.ts';
 
 export interface PlayCheck {
   /** Every step of the script succeeded. A variant, a `try` or the challenge may still have a mistake. */
@@ -14,7 +14,10 @@ export interface PlayCheck {
   readonly warnings: readonly FieldProblem[];
 }
 
-const problemOf = ({ path = ['script'], says }: Finding): FieldProblem => ({ path, message: says });
+const problemOf = ({ path = ['script'], says }: SceneFinding): FieldProblem => ({
+  path,
+  message: says,
+});
 
 export async function checkDraft(scene: Scene): Promise<PlayCheck> {
   const played = await playScene(scene);

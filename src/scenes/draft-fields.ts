@@ -80,13 +80,13 @@ const knownAt = (path: FieldPath): string[] =>
 const nameOf = ({ key }: Pair): string => String(isScalar(key) ? key.value : key);
 
 /** A field's path, and its name and value as JSON. */
-interface Written {
+interface WrittenField {
   readonly path: FieldPath;
   readonly text: string;
 }
 
 /** Whether the problem with a field may be only a consequence of replacing or removing the field `lost`. */
-function dependsOn({ path, text }: Written, lost: Written): boolean {
+function dependsOn({ path, text }: WrittenField, lost: WrittenField): boolean {
   const from = lost.path.join('.');
   const to = path.join('.');
   const isInStep = isWithin(path, lost.path.slice(0, 2));
@@ -111,7 +111,7 @@ function dependsOn({ path, text }: Written, lost: Written): boolean {
   );
 }
 
-interface Found {
+interface FieldMistake {
   readonly offset: number;
   /**
    * The error message, prefixed with the field's name. A line number would not be enough, because a line can have
@@ -123,9 +123,9 @@ interface Found {
 }
 
 export class DraftFields {
-  readonly found: Found[] = [];
+  readonly found: FieldMistake[] = [];
   readonly #document: Document.Parsed;
-  readonly #lost: Written[] = [];
+  readonly #lost: WrittenField[] = [];
 
   constructor(document: Document.Parsed) {
     this.#document = document;
@@ -193,7 +193,7 @@ export class DraftFields {
     return isCollection(this.#document.getIn(outer)) ? path : this.#placeOf(outer);
   }
 
-  #written(path: FieldPath): Written {
+  #written(path: FieldPath): WrittenField {
     return { path, text: JSON.stringify([path.at(-1), this.#document.getIn(path)]) };
   }
 
@@ -240,7 +240,7 @@ export class DraftFields {
     const here = path.slice(0, -1);
     const name = String(path.at(-1));
     const isMissing = !this.#document.hasIn(path);
-    const strangers = this.#strangersAt(here);
+    const unknownNames = this.#strangersAt(here);
     const spelled = (typed: string) => closestWord(MEANT.get(typed) ?? typed, knownAt(here));
     const outer = here.slice(0, typeof here.at(-1) === 'number' ? -2 : -1);
     const misplaced = [outer, ...knownAt(here).map((field) => [...here, field])].some((other) => {
@@ -257,7 +257,7 @@ export class DraftFields {
     // The missing field may have been written under a wrong name. If there are several candidates, pick the longest,
     // which is the most likely to hold a text or a list.
     const size = (typed: string): number => this.#written([...here, typed]).text.length;
-    const [typed = ''] = strangers
+    const [typed = ''] = unknownNames
       .filter((each) => (spelled(each) ?? name) === name)
       .toSorted((a, b) => size(b) - size(a));
     const says = t('is not a field here, and `{field}` is missing. Write that instead.', {
@@ -271,8 +271,8 @@ export class DraftFields {
     const name = String(to.at(-1));
     const target = this.#mapAt(to.slice(0, -1));
     const isFree = target?.has(name) === false && knownAt(to.slice(0, -1)).includes(name);
-    const isStranger = this.#strangersAt(from.slice(0, -1)).includes(String(from.at(-1)));
-    if (!isFree || !isStranger || this.#lost.some(({ path }) => isWithin(to, path))) return false;
+    const isUnknown = this.#strangersAt(from.slice(0, -1)).includes(String(from.at(-1)));
+    if (!isFree || !isUnknown || this.#lost.some(({ path }) => isWithin(to, path))) return false;
     this.report({ path: from, message });
     target.set(name, this.#document.getIn(from, true));
     this.#document.deleteIn(from);

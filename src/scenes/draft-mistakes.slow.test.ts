@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { everyNth } from '../testing/harness/whole-matrix.ts';
 import { checkScene, failuresOf } from './check-scene.ts';
 import { examineDraft } from './draft-mistakes.ts';
-import { readSceneText } from './scene-text.ts';
+import { readSceneText } from './scene-yaml.ts';
 
 const LESSON = `format: loom/1
 id: quorum

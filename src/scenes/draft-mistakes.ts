@@ -1,20 +1,20 @@
 // Lists the independent mistakes in a lesson draft that fails to parse, so that its author can correct them all at once.
 
 import { isMap } from 'yaml';
-import { plainLines } from '../lab/files/decode.ts';
+import { normalizeLines } from '../lab/files/decode.ts';
 import { straightened } from '../lab/syntax/curly-quotes.ts';
 import { t } from '../language/translate.ts';
 import { cutsIn } from './cut-text.ts';
 import { DraftFields } from './draft-fields.ts';
 import { repairSyntax } from './draft-syntax.ts';
 import type { Scene } from './scene-format.ts';
-import { aliasIn, LONGEST, parseScene } from './scene-text.ts';
+import { aliasIn, SCENE_LENGTH_MAX, parseScene } from './scene-yaml.ts';
 import { typosOf } from './scene-typos.ts';
-import { placedWords, withPlainSpaces, type Mistake, type YamlRead } from './yaml-text.ts';
+import { placedWords, withPlainSpaces, type YamlLineProblem, type YamlRead } from './yaml-text.ts';
 
-export interface Draft {
+export interface DraftReport {
   /** Sorted by line. `reason` is the message with its location. */
-  readonly mistakes: readonly (Mistake & { readonly reason: string })[];
+  readonly mistakes: readonly (YamlLineProblem & { readonly reason: string })[];
   /** The initial steps that can be played despite the mistakes. */
   readonly intact: Scene | null;
 }
@@ -22,10 +22,13 @@ export interface Draft {
 const READINGS_MAX = 60;
 
 /** `refused` is the parser's result for this text. */
-export function examineDraft(saved: string, refused: YamlRead<object> & { ok: false }): Draft {
+export function examineDraft(
+  saved: string,
+  refused: YamlRead<object> & { ok: false },
+): DraftReport {
   const { reason, mistake = { line: 1, message: reason } } = refused;
   const first = { ...mistake, reason };
-  const text = withPlainSpaces(plainLines(saved));
+  const text = withPlainSpaces(normalizeLines(saved));
   const isOtherFormat = /^\W*format\W+loom(?:-[a-z]|\/(?!1\b)\d)/m.test(text);
   const isLesson = /\b(?:script|steps)"?:/i.test(text) && !isOtherFormat;
   if (refused.mistake === undefined || !isLesson) return { mistakes: [first], intact: null };
@@ -42,18 +45,18 @@ export function examineDraft(saved: string, refused: YamlRead<object> & { ok: fa
   };
 }
 
-const hasLine = (mistakes: readonly Mistake[], line: number): boolean =>
+const hasLine = (mistakes: readonly YamlLineProblem[], line: number): boolean =>
   mistakes.some((each) => each.line === line);
 
-const withReason = ({ line, message }: Mistake) => ({
+const withReason = ({ line, message }: YamlLineProblem) => ({
   line,
   message,
   reason: t('Line {line}: {problem}', { line, problem: message }),
 });
 
-function examine(draft: string): Draft {
+function examine(draft: string): DraftReport {
   // Each repair parses the text many times while the editor waits, so a long text gets fewer.
-  const { text, mistakes: syntax } = repairSyntax(draft, LONGEST / draft.length);
+  const { text, mistakes: syntax } = repairSyntax(draft, SCENE_LENGTH_MAX / draft.length);
   const { document, lines } = parseScene(text ?? '');
   if (!isMap(document.contents) || aliasIn(document) !== null)
     return { mistakes: syntax.map(withReason), intact: null };

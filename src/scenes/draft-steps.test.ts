@@ -2,7 +2,7 @@ import { assert, expect, test } from 'vitest';
 import { addToStep, stepAt, withEdits } from './draft-steps.ts';
 import type { Scene } from './scene-format.ts';
 import { readScene, writeScene } from './scene-reader.ts';
-import { readSceneText } from './scene-text.ts';
+import { readSceneText } from './scene-yaml.ts';
 
 const HEAD = 'format: loom/1\nid: mine\ntitle: Mine\nseed: 1\ncluster: { stores: 3 }\n';
 

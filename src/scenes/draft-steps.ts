@@ -5,7 +5,7 @@ import { isMap, isScalar, isSeq, type ParsedNode, type YAMLMap } from 'yaml';
 import { SCENE_FIELDS } from './scene-fields.ts';
 import type { StepSource } from './scene-format.ts';
 import { writeFields } from './scene-layout.ts';
-import { parseScene, readSceneText } from './scene-text.ts';
+import { parseScene, readSceneText } from './scene-yaml.ts';
 import { withPlainSpaces } from './yaml-text.ts';
 
 /** Replaces the text between two offsets. */

@@ -3,8 +3,8 @@
 
 import { digestOf } from '../base/hash.ts';
 import { paragraph, t } from '../language/translate.ts';
-import { parseScene } from './scene-text.ts';
-import { refuseSyntax, type Mistake } from './yaml-text.ts';
+import { parseScene } from './scene-yaml.ts';
+import { refuseSyntax, type YamlLineProblem } from './yaml-text.ts';
 
 interface Repair {
   readonly of: (line: string) => string;
@@ -73,7 +73,7 @@ const REPAIRS: readonly Repair[] = [
   ...[shifted, shiftedBlock].flatMap((repair) => [-1, 1, -2, 2].map(repair)),
 ];
 
-function firstError(lines: readonly string[]): Mistake | undefined {
+function firstError(lines: readonly string[]): YamlLineProblem | undefined {
   const text = lines.join('\n');
   const { document, lines: counter } = parseScene(text);
   const [error] = document.errors;
@@ -91,7 +91,7 @@ function withRepair(lines: readonly string[], line: number, repair: Repair): str
 const reachOf = (lines: readonly string[]): number => firstError(lines)?.line ?? Infinity;
 
 /** The parser may fail one line before or after the mistake. The best repair is the one that lets it get furthest. */
-function bestRepair(lines: readonly string[], error: Mistake) {
+function bestRepair(lines: readonly string[], error: YamlLineProblem) {
   let best = null;
   let furthest = error.line;
   for (const repair of REPAIRS) {
@@ -116,8 +116,8 @@ function bestRepair(lines: readonly string[], error: Mistake) {
 export function repairSyntax(
   draft: string,
   most: number,
-): { readonly text: string | null; readonly mistakes: readonly Mistake[] } {
-  const mistakes: Mistake[] = [];
+): { readonly text: string | null; readonly mistakes: readonly YamlLineProblem[] } {
+  const mistakes: YamlLineProblem[] = [];
   let lines = draft.split('\n');
   for (let error = firstError(lines); error !== undefined; error = firstError(lines)) {
     const repair = mistakes.length < most ? bestRepair(lines, error) : null;

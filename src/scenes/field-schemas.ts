@@ -28,7 +28,7 @@ export const line = text(LONGEST_LINE);
 export const anyCase = <Word extends v.GenericSchema>(schema: Word) =>
   v.pipe(
     v.unknown(),
-    v.transform((given) => (typeof given === 'string' ? given.toLowerCase() : given)),
+    v.transform((input) => (typeof input === 'string' ? input.toLowerCase() : input)),
     schema,
   );
 const notADuration = (): string => t('must be a duration of at most 60m, such as 1200ms or 5s');
@@ -64,10 +64,10 @@ export const bound = v.pipe(
 export const LANGUAGE = /^[a-z]{2}(?:-[A-Za-z]{2,4})?$/;
 const LANGUAGES_MAX = 20;
 
-const hasLanguage = (given: unknown): boolean =>
-  typeof given === 'object' &&
-  given !== null &&
-  Object.keys(given).some((code) => LANGUAGE.test(code));
+const hasLanguage = (input: unknown): boolean =>
+  typeof input === 'object' &&
+  input !== null &&
+  Object.keys(input).some((code) => LANGUAGE.test(code));
 
 /** Allows a text in several languages, `{ en: …, zh: … }`, wherever `one` is allowed. */
 export const inLanguages = (one: v.GenericSchema<string>) =>

@@ -1,7 +1,7 @@
 // Makes the students' copy of a scene by stripping its solutions. The copy runs and is graded like the teacher's.
 
 import { t } from '../language/translate.ts';
-import { WITHHELD, WITHHELD_SAY, type Scene, type Step } from './scene-format.ts';
+import { WITHHELD, WITHHELD_SAY, type Scene, type SceneStep } from './scene-format.ts';
 
 /** An empty placeholder for a stripped solution. It is needed because `readScene` rejects a challenge without one. */
 const NO_SOLUTION = [[]];
@@ -27,7 +27,7 @@ export const forClass = (scene: Scene): Scene =>
  * Removes a question's answer, and the texts, highlights and checks that could reveal it. The step keeps its commands,
  * because the rest of the run depends on them.
  */
-function withoutAnswer(step: Step): Step {
+function withoutAnswer(step: SceneStep): SceneStep {
   if (step.ask === null) return step;
   const options = step.ask.options.map((option) => ({ ...option, why: null, world: null }));
   const { try: _try, ...played } = step;

@@ -2,7 +2,7 @@
 // change only on purpose.
 // Untranslated file: only the command line and the tests compare golden values.
 
-import type { Played } from './play-scene.ts';
+import type { PlayedScene } from './play-scene.ts';
 
 export interface GoldenScene {
   readonly hash: string;
@@ -12,7 +12,7 @@ export interface GoldenScene {
 
 export type Golden = Readonly<Record<string, GoldenScene>>;
 
-export function goldenOf({ steps, hash }: Played): GoldenScene {
+export function goldenOf({ steps, hash }: PlayedScene): GoldenScene {
   const instants = steps.flatMap((step) => (step.ok ? [[step.id, step.at] as const] : []));
   return { hash, steps: Object.fromEntries(instants) };
 }

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { Text } from '../language/authored.ts';
+import type { LocalizedText } from '../language/authored.ts';
 import { checkScene } from './check-scene.ts';
 import { readScene } from './scene-reader.ts';
 
 /** The right option comes first here, and changes its place from one question to the next. */
-type Question = readonly (Text | [text: Text, note: Text])[];
+type Question = readonly (LocalizedText | [text: LocalizedText, note: LocalizedText])[];
 
 function stepOf(question: Question, index: number): object {
   const options = question.map((option, i) => {

@@ -6,7 +6,7 @@ import type { FieldProblem } from '../lab/syntax/field-path.ts';
 import { inLanguage, languagesOf } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
 import type { Scene } from './scene-format.ts';
-import type { StepAnswer } from './scene-run.ts';
+import type { SceneStepResult } from './scene-run.ts';
 
 /** An option in one language. Its note is empty if it has none. */
 interface ShownOption {
@@ -18,7 +18,7 @@ interface ShownOption {
 type Options = readonly ShownOption[];
 
 /** Returns the options among which a guesser is undecided: all of them if there is no clue. */
-export type Strategy = (options: Options) => Options;
+export type GuessingStrategy = (options: Options) => Options;
 
 type Measure = (option: ShownOption) => number;
 
@@ -29,7 +29,7 @@ const orAll = (picked: Options, options: Options): Options =>
   picked.length > 0 ? picked : options;
 
 export const byPlace =
-  (place: number): Strategy =>
+  (place: number): GuessingStrategy =>
   (options) =>
     orAll(
       options.filter((option) => option === options.at(place)),
@@ -38,7 +38,7 @@ export const byPlace =
 
 /** Picks the options that have a trait, unless most do. */
 export const oddOneOut =
-  (has: (option: ShownOption) => boolean): Strategy =>
+  (has: (option: ShownOption) => boolean): GuessingStrategy =>
   (options) => {
     const picked = options.filter(has);
     return orAll(picked.length * 2 <= options.length ? picked : [], options);
@@ -70,7 +70,7 @@ const ANY: Gap = { letters: 1, factor: 1 };
 export const VISIBLE: Gap = { letters: 4, factor: 1.1 };
 const GLARING: Gap = { letters: 15, factor: 1.5 };
 
-export function byLength(extreme: Extreme, measure: Measure, gap = ANY): Strategy {
+export function byLength(extreme: Extreme, measure: Measure, gap = ANY): GuessingStrategy {
   const isLonger = (a: ShownOption, b: ShownOption): boolean =>
     measure(a) >= Math.max(measure(b) + gap.letters, measure(b) * gap.factor);
   return (options) =>
@@ -80,34 +80,36 @@ export function byLength(extreme: Extreme, measure: Measure, gap = ANY): Strateg
 }
 
 /** The chance that a strategy gets this question right. */
-export function chanceOf(strategy: Strategy, options: Options): number {
+export function chanceOf(strategy: GuessingStrategy, options: Options): number {
   const picked = strategy(options);
   return picked.filter(({ isRight }) => isRight).length / picked.length;
 }
 
-export interface Question {
+export interface GuessableQuestion {
   readonly step: string;
   readonly path: FieldProblem['path'];
   readonly options: Options;
 }
 
-const hitsOf = (strategy: Strategy, questions: readonly Question[]): Question[] =>
-  questions.filter(({ options }) => chanceOf(strategy, options) === 1);
+const hitsOf = (
+  strategy: GuessingStrategy,
+  questions: readonly GuessableQuestion[],
+): GuessableQuestion[] => questions.filter(({ options }) => chanceOf(strategy, options) === 1);
 
 /** The success rate that is tolerated. With three two-option questions, some position always scores this well. */
 const FAIR_SHARE = 2 / 3;
 
 /** If a strategy wins too often, returns the question at which its wins become a pattern. */
 function patternOf(
-  strategy: Strategy,
-  questions: readonly Question[],
-): (Question & { readonly hits: number })[] {
+  strategy: GuessingStrategy,
+  questions: readonly GuessableQuestion[],
+): (GuessableQuestion & { readonly hits: number })[] {
   const hits = hitsOf(strategy, questions);
   if (hits.length / questions.length <= FAIR_SHARE) return [];
   return hits.slice(1, 2).map((question) => ({ ...question, hits: hits.length }));
 }
 
-const placeProblems = (questions: readonly Question[]): FieldProblem[] =>
+const placeProblems = (questions: readonly GuessableQuestion[]): FieldProblem[] =>
   PLACES.flatMap((place) =>
     patternOf(byPlace(place), questions).map(({ path, step, hits }) => ({
       path,
@@ -119,10 +121,10 @@ const placeProblems = (questions: readonly Question[]): FieldProblem[] =>
   ).slice(0, 1);
 
 /** A wrong option that stands out is a clue too, so this check does not need the answer. */
-const hasOddNote = ({ options }: Question): boolean =>
+const hasOddNote = ({ options }: GuessableQuestion): boolean =>
   BY_NOTE.some((strategy) => strategy(options).length < options.length);
 
-const noteProblems = (questions: readonly Question[]): FieldProblem[] =>
+const noteProblems = (questions: readonly GuessableQuestion[]): FieldProblem[] =>
   questions.filter(hasOddNote).map(({ path, step }) => ({
     path,
     message: t(
@@ -131,7 +133,7 @@ const noteProblems = (questions: readonly Question[]): FieldProblem[] =>
     ),
   }));
 
-function lengthProblems(extreme: Extreme, questions: readonly Question[]): FieldProblem[] {
+function lengthProblems(extreme: Extreme, questions: readonly GuessableQuestion[]): FieldProblem[] {
   const glaring = new Set(
     WIDTHS.flatMap((width) => hitsOf(byLength(extreme, width, GLARING), questions)),
   );
@@ -155,12 +157,12 @@ function lengthProblems(extreme: Extreme, questions: readonly Question[]): Field
 }
 
 /** Uneven notes have their own warning, so they do not count as length too. */
-const withoutOddNotes = (question: Question): Question =>
+const withoutOddNotes = (question: GuessableQuestion): GuessableQuestion =>
   hasOddNote(question)
     ? { ...question, options: question.options.map((option) => ({ ...option, note: '' })) }
     : question;
 
-export const cluesIn = (questions: readonly Question[]): FieldProblem[] => [
+export const cluesIn = (questions: readonly GuessableQuestion[]): FieldProblem[] => [
   ...placeProblems(questions),
   ...noteProblems(questions),
   ...EXTREMES.flatMap((extreme) => lengthProblems(extreme, questions.map(withoutOddNotes))),
@@ -169,9 +171,9 @@ export const cluesIn = (questions: readonly Question[]): FieldProblem[] => [
 function problemsIn(
   language: string,
   { script }: Scene,
-  played: readonly StepAnswer[],
+  played: readonly SceneStepResult[],
 ): FieldProblem[] {
-  const questions = script.flatMap(({ id, ask }, index): Question[] => {
+  const questions = script.flatMap(({ id, ask }, index): GuessableQuestion[] => {
     if (ask === null) return [];
     const step = played.find((each) => each.id === id);
     const named = ask.options.find((option) => ask.answer === `'${option.id}'`);
@@ -190,7 +192,7 @@ function problemsIn(
  * A literal option id is known immediately; any other answer is known once its step is in `played`. A warning names its
  * language unless it applies to all of them.
  */
-export function guessingProblems(scene: Scene, played: readonly StepAnswer[]): FieldProblem[] {
+export function guessingProblems(scene: Scene, played: readonly SceneStepResult[]): FieldProblem[] {
   const options = scene.script.flatMap(({ ask }) => ask?.options ?? []);
   const [first = 'en', ...others] = languagesOf(
     options.flatMap(({ text, note }) => [text, note ?? '']),

@@ -4,12 +4,12 @@
 import { t } from '../language/translate.ts';
 import { FIGURES } from '../projections/pictures/figures/all.ts';
 import { figureOf, type Picture } from '../projections/pictures/views/names.ts';
-import type { Handle, Try } from './scene-format.ts';
+import type { TryHandle, StepTry } from './scene-format.ts';
 
 /** `nodes` includes nodes that join only after a handle is moved. */
 export function handleAdvice(
-  handle: Handle,
-  tried: Try,
+  handle: TryHandle,
+  tried: StepTry,
   picture: Picture | null,
   nodes: ReadonlySet<string>,
 ): string | null {

@@ -1,6 +1,6 @@
 // @ci
 import { expect, test } from 'vitest';
-import { leaderOf } from '../projections/topics/cluster/questions.ts';
+import { leaderOf } from '../projections/topics/cluster/selectors.ts';
 import { whoCanWin } from '../lessons/scenes/who-can-win.ts';
 import { handoutOf } from './handout.ts';
 import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';

@@ -1,8 +1,8 @@
 // The data for a lesson's handout: its texts with their values filled in, and the cluster at each question.
 
 import { figureText } from '../projections/pictures/figures/figure-text.ts';
-import type { LabCore } from '../lab/lab-core.ts';
-import { lookInside } from '../lab/look-inside.ts';
+import type { LabCore } from '../lab/core/lab-core.ts';
+import { lookInside } from '../lab/explain/look-inside.ts';
 import {
   insideOf,
   insideSections,
@@ -11,18 +11,18 @@ import {
   type InsideSection,
 } from '../projections/pictures/inside/inside.ts';
 import { paragraph } from '../language/translate.ts';
-import { withStop } from '../projections/state/format.ts';
+import { withPeriod } from '../projections/state/format.ts';
 import type { World } from '../projections/state/world.ts';
 import type { Trace } from '../projections/topics/trace/trace.ts';
 import { newestSubject } from '../projections/topics/trace/newest-subject.ts';
-import { traced } from '../projections/explanations/why/traced.ts';
+import { explainTrace } from '../projections/explanations/why/explained-trace.ts';
 import { playScene } from './play-scene.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { figureOf, type Picture } from '../projections/pictures/views/names.ts';
 import type { Scene, StepSchedule } from './scene-format.ts';
-import { askOf, partsOf, pictureOf } from './scene-picture.ts';
+import { figureRequestOf, shownParts, pictureOf } from './scene-picture.ts';
 import { failureWords, type StepDone } from './scene-run.ts';
-import { sayerOf, stepWords } from './scene-words.ts';
+import { sceneTextRenderer, stepWords } from './scene-words.ts';
 
 export interface HandoutQuestion {
   /** What happened since the previous question. */
@@ -55,8 +55,8 @@ export interface Handout {
 
 async function insideAt(lab: LabCore, highlight: readonly string[]): Promise<InsideSection[]> {
   const { store, region } = replicaHighlighted(lab.world, highlight, 1);
-  const asked = { store: store ?? storeToOpen(lab.world, region), region };
-  return insideSections(insideOf(lab.world, await lookInside(lab, asked)));
+  const replica = { store: store ?? storeToOpen(lab.world, region), region };
+  return insideSections(insideOf(lab.world, await lookInside(lab, replica)));
 }
 
 /** Replays the lesson for each question, because a world is mutated as time passes. */
@@ -70,16 +70,17 @@ export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: 
     if (ask === null) {
       // A printed page has no button, and the step's text may not mention the action.
       const label = scene.script[i]?.action?.label;
-      const deed = label && withStop(sayerOf(scene, (steps[i - 1] as StepDone).bound)(label));
-      narration.push(paragraph([deed ?? null, stepWords(scene, step).say]));
+      const actionText =
+        label && withPeriod(sceneTextRenderer(scene, (steps[i - 1] as StepDone).bound)(label));
+      narration.push(paragraph([actionText ?? null, stepWords(scene, step).say]));
       continue;
     }
     const { lab } = await playScene(scene, { steps: i });
     const before = steps[i - 1] as StepDone;
-    const say = sayerOf(scene, before.bound);
+    const say = sceneTextRenderer(scene, before.bound);
     const picture = pictureOf(scene, scene.script[i - 1]);
     const figure = figureOf(picture);
-    const asked = askOf(partsOf(scene, scene.script[i - 1]), before.highlight, 1);
+    const replica = figureRequestOf(shownParts(scene, scene.script[i - 1]), before.highlight, 1);
     const subject = picture === 'trace' ? newestSubject(lab.world, before.highlight) : null;
     const moment = { world: lab.world, records: lab.journal, now: lab.conductor.now };
     questions.push({
@@ -94,9 +95,9 @@ export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: 
       rule: ask.rule === null ? null : say(ask.rule),
       world: lab.world,
       picture,
-      figure: figure && figureText(figure, lab.figureRun(), asked, true),
+      figure: figure && figureText(figure, lab.figureRun(), replica, true),
       schedule: scene.script[i - 1]?.schedule,
-      trace: subject && (traced(moment, subject)?.trace ?? null),
+      trace: subject && (explainTrace(moment, subject)?.trace ?? null),
       inside: picture === 'inside' ? await insideAt(lab, before.highlight) : null,
     });
     narration = [];

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { playScene } from './play-scene.ts';
 import { readScene } from './scene-reader.ts';
 import { failureWords } from './scene-run.ts';
-import { readSceneText } from './scene-text.ts';
+import { readSceneText } from './scene-yaml.ts';
 import { stepWords } from './scene-words.ts';
 
 /** Plays a step with these fields, and returns its sentence or how it failed. */

@@ -1,7 +1,7 @@
 // Tests what the lines of an `in-order` script wait for, and which other scripts are advised to use it.
 import { expect, test } from 'vitest';
 import { recordingOfScript } from './script-recording.ts';
-import { startInMemory } from '../lab/in-memory.ts';
+import { startInMemory } from '../lab/in-memory/in-memory.ts';
 import { runLines } from '../lab/script-runs/script-run.ts';
 import { readScript } from '../lab/recording/script.ts';
 

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { checkScene } from './check-scene.ts';
-import { readSceneText } from './scene-text.ts';
+import { readSceneText } from './scene-yaml.ts';
 
 const scene = (step: string) => `format: loom/1
 id: dead-client

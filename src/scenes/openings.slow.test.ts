@@ -38,8 +38,8 @@ describe.each(PAIRED)('%s', (chapter) => {
   const closing = sceneNamed(`${chapter}-closing`);
 
   test('both designs get the same few clicks and faults, and few words', () => {
-    const deeds = ({ script }: Scene) => script.map((step) => [step.action, step.do]);
-    expect(deeds(closing)).toEqual(deeds(opening));
+    const actions = ({ script }: Scene) => script.map((step) => [step.action, step.do]);
+    expect(actions(closing)).toEqual(actions(opening));
     for (const { script } of [opening, closing]) {
       expect(script.length).toBeLessThanOrEqual(4);
       expect(script.slice(1).filter(({ action }) => action === undefined)).toEqual([]);

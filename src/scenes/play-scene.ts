@@ -4,26 +4,32 @@ import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts, type MemoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { editionOf, type Scene } from './scene-format.ts';
-import { Lab } from '../lab/lab.ts';
+import { ClusterLab } from '../lab/lab.ts';
 import { type Referee, refereeIn } from './referee.ts';
-import { clusterOf, failureWords, SceneRun, type StepAnswer, type StepDone } from './scene-run.ts';
+import {
+  clusterOf,
+  failureWords,
+  SceneRun,
+  type SceneStepResult,
+  type StepDone,
+} from './scene-run.ts';
 
-export interface Played {
+export interface PlayedScene {
   /** The referee of the scene's challenge, which begins where the last step ended. */
   readonly referee: Referee | null;
   /** The steps that were played. Only the last one can have failed. */
-  readonly steps: readonly StepAnswer[];
+  readonly steps: readonly SceneStepResult[];
   /** The journal's hash at the end. */
   readonly hash: string;
-  readonly lab: Lab;
+  readonly lab: ClusterLab;
   readonly run: SceneRun;
 }
 
 export interface PlayOptions {
   /** Called when each step ends. */
-  readonly told?: (step: StepAnswer) => void;
+  readonly onStep?: (step: SceneStepResult) => void;
   /** Called with each record, right after the lab has taken it. */
-  readonly onRecord?: (lab: Lab, record: JournalRecord) => void;
+  readonly onRecord?: (lab: ClusterLab, record: JournalRecord) => void;
   /** The number of steps to play. Defaults to all of them. */
   readonly steps?: number;
   /** Overrides the scene's edition, because a hand-in must replay the scene as it ran when the hand-in was made. */
@@ -35,14 +41,14 @@ export interface PlayOptions {
 export async function playScene(
   scene: Scene,
   {
-    told = () => undefined,
+    onStep = () => undefined,
     onRecord,
     steps: most = scene.script.length,
     edition = editionOf(scene),
     hosts = memoryHosts(),
   }: PlayOptions = {},
-): Promise<Played> {
-  const lab = new Lab({ loom: 'scene', build: '' });
+): Promise<PlayedScene> {
+  const lab = new ClusterLab({ loom: 'scene', build: '' });
   const referee = refereeIn(lab, scene);
   lab.attach(
     await Conductor.start({
@@ -59,10 +65,10 @@ export async function playScene(
     }),
   );
   const run = new SceneRun(scene, lab);
-  const steps: StepAnswer[] = [];
-  const take = (step: StepAnswer): boolean => {
+  const steps: SceneStepResult[] = [];
+  const take = (step: SceneStepResult): boolean => {
     steps.push(step);
-    told(step);
+    onStep(step);
     return step.ok;
   };
   const failed = await run.begin();
@@ -72,7 +78,7 @@ export async function playScene(
 }
 
 /** @throws if the step failed. */
-export function mustBeDone(step: StepAnswer): StepDone {
+export function mustBeDone(step: SceneStepResult): StepDone {
   if (!step.ok) throw new Error(failureWords(step));
   return step;
 }

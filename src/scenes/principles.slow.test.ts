@@ -10,8 +10,8 @@ import { REASONS } from '../projections/topics/rules/rule-reasons.ts';
 import { hasFinding } from '../projections/topics/rules/rule-words.ts';
 import { playScene } from './play-scene.ts';
 import { ruleLinkOf } from './rule-link.ts';
-import type { OtherWorld, RuleLink, Scene } from './scene-format.ts';
-import { stepDecision, worldLinkOf } from './step-decision.ts';
+import type { AlternativeRun, RuleLink, Scene } from './scene-format.ts';
+import { stepDecision, alternativeRuleLink } from './step-decision.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { readBuiltIn } from '../lessons/read-built-in.ts';
 import { whatIf } from '../lab/what-if/what-if.ts';
@@ -24,7 +24,7 @@ async function linesAt(
   scene: Scene,
   index: number,
   link: RuleLink,
-  world?: OtherWorld,
+  world?: AlternativeRun,
 ): Promise<string> {
   const records: JournalRecord[] = [];
   const { lab, run, steps } = await playScene(scene, {
@@ -72,7 +72,7 @@ test('each principle opens the decision that its step was about', async () => {
         `  ${link === null ? 'no rule' : await linesAt(scene, i, link)}`,
       );
       for (const { world } of ask.options) {
-        const off = world && worldLinkOf(ask, world);
+        const off = world && alternativeRuleLink(ask, world);
         if (off) lines.push(`  if ${mainText(world.name)}: ${await linesAt(scene, i, off, world)}`);
       }
     }

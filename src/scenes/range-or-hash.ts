@@ -3,15 +3,19 @@
 // changes.
 
 import type { Bytes } from '../base/bytes.ts';
-import { startInMemory } from '../lab/in-memory.ts';
-import type { Lab } from '../lab/lab.ts';
+import { startInMemory } from '../lab/in-memory/in-memory.ts';
+import type { ClusterLab } from '../lab/lab.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
-import { placementOf, type Placement, type ScanRange } from '../projections/topics/pd/placement.ts';
+import {
+  placementOf,
+  type KeyPlacement,
+  type ScanRange,
+} from '../projections/topics/pd/placement.ts';
 import type { Command } from '../sim/command.ts';
 import type { RawClientRequest } from '../tikv/client/request.ts';
 
-export interface Trial {
+export interface PlacementTrial {
   readonly by: 'range' | 'hash';
   /** The start keys of all ranges except the first. Hashing uses the same number of Regions. */
   readonly borders: readonly Bytes[];
@@ -32,7 +36,9 @@ const ALL_ENDED = 'ops().every(o => o.ended)';
 const hasRegions = (count: number): string => `regions().length == ${count} && quiet()`;
 
 /** The result contains the trial's original keys, without the hash prefix. */
-export async function runTrial(trial: Trial): Promise<Read<{ readonly placement: Placement }>> {
+export async function runTrial(
+  trial: PlacementTrial,
+): Promise<Read<{ readonly placement: KeyPlacement }>> {
   const { by, borders, keys, scan, written } = trial;
   const count = borders.length + 1;
   if (count > TRIAL_REGIONS_MAX || keys.length + written.length > TRIAL_KEYS_MAX)
@@ -60,10 +66,14 @@ export async function runTrial(trial: Trial): Promise<Read<{ readonly placement:
 }
 
 /** Returns the reason for a failure, or null on success. */
-async function play(lab: Lab, commands: readonly Command[], until: string): Promise<string | null> {
+async function play(
+  lab: ClusterLab,
+  commands: readonly Command[],
+  until: string,
+): Promise<string | null> {
   for (const command of commands) {
-    const given = await lab.give(command);
-    if (!given.ok) return given.reason;
+    const result = await lab.give(command);
+    if (!result.ok) return result.reason;
   }
   const answer = await lab.until(until, { within: '30s' });
   return answer.met ? null : answer.why;
@@ -89,18 +99,18 @@ const under = (hash: number, { from, to, limit }: ScanRange): ScanRange => ({
   limit,
 });
 
-const plain = (keys: readonly Bytes[]): Bytes[] => keys.map((key) => key.slice('0/'.length));
+const stripHash = (keys: readonly Bytes[]): Bytes[] => keys.map((key) => key.slice('0/'.length));
 
 /** The client merges the parts of its scan, and keeps as many keys as were asked for. */
-const withoutHashes = (placed: Placement, scan: ScanRange | null): Placement => ({
+const withoutHashes = (placed: KeyPlacement, scan: ScanRange | null): KeyPlacement => ({
   regions: placed.regions.map((region) => ({
     ...region,
-    keys: plain(region.keys),
-    written: plain(region.written),
+    keys: stripHash(region.keys),
+    written: stripHash(region.written),
   })),
   scan,
-  found: plain(placed.found).toSorted().slice(0, scan?.limit),
-  written: plain(placed.written),
+  found: stripHash(placed.found).toSorted().slice(0, scan?.limit),
+  written: stripHash(placed.written),
 });
 
 /** The same CRC-32 as zlib's, so that a student can check where a key goes. */

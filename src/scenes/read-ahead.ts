@@ -1,7 +1,7 @@
 // Reads a scene's console line before the scene runs, with stand-ins for whatever only the run can tell.
 
 import { readLine, type LineRead } from '../lab/console/console.ts';
-import type { Names } from '../lab/syntax/line-args.ts';
+import type { ConsoleNames } from '../lab/syntax/line-args.ts';
 import type { NodeId } from '../tikv/ids.ts';
 
 /** Regions can appear while a scene runs, so a scene may name any of these. PD's ids begin above 1,000. */
@@ -16,7 +16,7 @@ export function readAhead(
   onExpression?: (expression: string) => void,
 ): LineRead {
   const readAs = (standIn: string): LineRead => {
-    const value: Names['value'] = (expression) => {
+    const value: ConsoleNames['value'] = (expression) => {
       onExpression?.(expression);
       return { text: standIn };
     };

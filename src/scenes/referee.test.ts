@@ -5,7 +5,7 @@ import type { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import { replay } from '../sim/replay.ts';
 import { checkScene } from './check-scene.ts';
-import { Lab } from '../lab/lab.ts';
+import { ClusterLab } from '../lab/lab.ts';
 import { playScene } from './play-scene.ts';
 import { refereeIn } from './referee.ts';
 import { readSceneLink, writeSceneLink } from './scene-link.ts';
@@ -93,7 +93,7 @@ test('a recording that is replayed is judged in the same way', async () => {
   const scene = sceneOf(SOURCE);
   const { lab, referee } = await playScene(scene);
   for (const line of ['put a 1', 'wait 700ms', 'kill s1', 'wait 2s']) await lab.run(line);
-  const again = new Lab({ loom: 'test', build: '' });
+  const again = new ClusterLab({ loom: 'test', build: '' });
   const second = refereeIn(again, scene);
   const conductor: Conductor = await replay(lab.conductor.recording(), {
     hosts: memoryHosts(),

@@ -9,7 +9,7 @@ import {
   type Vocabulary,
   type VocabularyFunction,
 } from '../base/expression.ts';
-import { withStop, series } from '../projections/state/format.ts';
+import { withPeriod, series } from '../projections/state/format.ts';
 import type { World } from '../projections/state/world.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import type { Command } from '../sim/command.ts';
@@ -22,10 +22,10 @@ import type { JournalRecord } from '../sim/record.ts';
 import { durationOf } from '../lab/syntax/read-duration.ts';
 import { commandsOfScript, type Challenge, type Scene } from './scene-format.ts';
 import { isQuiet } from '../lab/conditions/vocabulary.ts';
-import type { Lab } from '../lab/lab.ts';
+import type { ClusterLab } from '../lab/lab.ts';
 import { t } from '../language/translate.ts';
-import { attemptFailureWords, type Attempt } from './attempt.ts';
-import { allowanceRefusal, foulOf, type Allowance } from '../lab/commands/allowance.ts';
+import { attemptFailureWords, type ChallengeAttempt } from './attempt.ts';
+import { allowanceRefusal, allowanceViolation, type Allowance } from '../lab/commands/allowance.ts';
 
 const FRESH = {
   broken: [],
@@ -81,7 +81,7 @@ export function refereeFunctions(
 }
 
 /** Attaches a referee to a lab, which must not have received any record yet. Returns null if there is no challenge. */
-export function refereeIn(lab: Lab, scene: Scene): Referee | null {
+export function refereeIn(lab: ClusterLab, scene: Scene): Referee | null {
   const { challenge } = scene;
   if (challenge === null) return null;
   return lab.supervise(
@@ -100,7 +100,7 @@ export class Referee {
   readonly #monitor = new InvariantMonitor();
   /** The number of the script's commands still to come. The student's attempt begins after the last one. */
   #before: number;
-  #attempt: Attempt;
+  #attempt: ChallengeAttempt;
   #winningRecord: number | null = null;
   /**
    * The latest record that advanced the time or issued a command. If the challenge sets `moment.before`, the picture of
@@ -143,7 +143,7 @@ export class Referee {
   }
 
   /** The state of the attempt. Every change creates a new object, so callers can compare by identity. */
-  get attempt(): Attempt {
+  get attempt(): ChallengeAttempt {
     return this.#attempt;
   }
 
@@ -198,7 +198,7 @@ export class Referee {
     if (failed === null) return null;
     // The author's text for a `never` condition may lack its final period.
     const words = attemptFailureWords(this.#scene, failed);
-    const reason = failed.kind === 'never' ? withStop(words) : words;
+    const reason = failed.kind === 'never' ? withPeriod(words) : words;
     return t('This attempt is over: {reason} Start again.', { reason });
   }
 
@@ -233,8 +233,8 @@ export class Referee {
   }
 
   #count(command: Command): void {
-    const foul = foulOf(this.allowance, command);
-    if (foul !== null) return this.#change({ failed: foul });
+    const violation = allowanceViolation(this.allowance, command);
+    if (violation !== null) return this.#change({ failed: violation });
     if (command.type === 'mutate') return this.#change({ rule: command.on ? command.rule : null });
     this.#change({ actions: this.#attempt.actions + 1 });
   }
@@ -274,7 +274,7 @@ export class Referee {
     return found.ok && isTrue(found.value);
   }
 
-  #change(change: Partial<Attempt>): void {
+  #change(change: Partial<ChallengeAttempt>): void {
     this.#attempt = { ...this.#attempt, ...change };
   }
 }

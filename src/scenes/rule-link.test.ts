@@ -1,13 +1,13 @@
 // A question's `decidedBy`: how it is read and stored, and which decision it finds.
 
 import { expect, test } from 'vitest';
-import { askedOf } from '../lab/why-asked.ts';
+import { queryOf } from '../lab/explain/why-context.ts';
 import { examineDraft } from './draft-mistakes.ts';
 import { forStudents } from './for-students.ts';
 import { playScene } from './play-scene.ts';
 import type { RuleLink, Scene } from './scene-format.ts';
 import { writeScene } from './scene-reader.ts';
-import { readSceneText, writeSceneText } from './scene-text.ts';
+import { readSceneText, writeSceneText } from './scene-yaml.ts';
 import { rulesSwitchedIn, stepDecision } from './step-decision.ts';
 
 const textOf = (
@@ -73,7 +73,7 @@ test.each(['raft/vote-log', '{ rule: raft/vote-log, holds: false, step: leads }'
 
 test('a link finds the step’s own decision, and never guesses', async () => {
   const { lab, steps } = await playScene(sceneIn(textOf(null)));
-  const asked = askedOf(lab.world, lab.journal, lab.conductor.now);
+  const asked = queryOf(lab.world, lab.journal, lab.conductor.now);
   const entryAt = (step: number, link: Partial<RuleLink> = {}, highlight: string[] = []) => {
     const done = steps.slice(0, step).flatMap((each) => (each.ok ? { ...each, highlight } : []));
     return stepDecision(asked, { rule: 'raft/commit-quorum', ...link }, done).values?.['index'];

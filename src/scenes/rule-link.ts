@@ -7,14 +7,14 @@ import { series } from '../projections/state/format.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import { ALL_RULES } from '../tikv/node/all-rules.ts';
 import { switchesOf } from '../tikv/rules/switches.ts';
-import type { Ask, RuleLink } from './scene-format.ts';
+import type { SceneQuestion, RuleLink } from './scene-format.ts';
 
 /** Returns the ids of the rules that a question's `decidedBy` field may name. */
 export const linkableRules = (): string[] =>
   ALL_RULES.map(({ id }) => id).filter((id) => !id.startsWith('mut:'));
 
 /** Returns a question's `decidedBy` field with the string shorthand expanded, or null if the field is missing. */
-export const ruleLinkOf = ({ decidedBy }: Ask): RuleLink | null =>
+export const ruleLinkOf = ({ decidedBy }: SceneQuestion): RuleLink | null =>
   typeof decidedBy === 'string' ? { rule: decidedBy } : (decidedBy ?? null);
 
 /** The ids of the rules that a name such as `M01` switches off. One mutation can affect several. */
@@ -28,7 +28,7 @@ export function rulesSwitchedBy(name: string): string[] {
  * the field may refer to: the question's own step and all earlier ones.
  */
 export function ruleLinkProblem(
-  ask: Ask,
+  ask: SceneQuestion,
   path: FieldPath,
   steps: readonly string[],
 ): FieldProblem | null {

@@ -4,7 +4,7 @@ import { forStudents } from './for-students.ts';
 import { playScene } from './play-scene.ts';
 import type { Scene } from './scene-format.ts';
 import { writeScene } from './scene-reader.ts';
-import { readSceneText, writeSceneText } from './scene-text.ts';
+import { readSceneText, writeSceneText } from './scene-yaml.ts';
 
 const lesson = (id: string, ...answers: string[]): string => `format: loom/1
 id: mine

@@ -2,9 +2,9 @@
 
 import { t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
-import { withoutStop } from '../projections/topics/wording/line.ts';
+import { withoutPeriod } from '../projections/topics/wording/line.ts';
 import { WITHHELD } from './scene-format.ts';
-import { Check } from './script-check.ts';
+import { ScriptChecker } from './script-check.ts';
 
 interface Written {
   readonly options: readonly { readonly id: string }[];
@@ -25,8 +25,8 @@ export function answerProblem(ask: Written): string | null {
   if (isId(ask)) return null;
   const isExpression =
     typeof answer === 'string' &&
-    (/[($'"]/.test(answer) || new Check([]).expression(answer) === null);
+    (/[($'"]/.test(answer) || new ScriptChecker([]).expression(answer) === null);
   if (isExpression) return null;
   const ids = series(options.map(({ id }) => id));
-  return withoutStop(t('must be the id of an option: {ids}.', { ids }));
+  return withoutPeriod(t('must be the id of an option: {ids}.', { ids }));
 }

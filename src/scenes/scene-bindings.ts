@@ -2,7 +2,7 @@
 // reads. Links from earlier releases list them alphabetically, so the written order alone is not enough.
 
 import { readTokens } from '../base/expression-tokens.ts';
-import type { Step } from './scene-format.ts';
+import type { SceneStep } from './scene-format.ts';
 
 /** The names in `bind` that an expression reads. */
 export function namesRead(expression: string, bind: Readonly<Record<string, unknown>>): string[] {
@@ -16,7 +16,10 @@ export function namesRead(expression: string, bind: Readonly<Record<string, unkn
 }
 
 /** Returns the steps with their bindings in execution order. `before` lists the names that already have a value. */
-export function orderBindings(steps: readonly Step[], before: Iterable<string> = []): Step[] {
+export function orderBindings(
+  steps: readonly SceneStep[],
+  before: Iterable<string> = [],
+): SceneStep[] {
   const known = new Set(before);
   return steps.map((step) => {
     const ask = step.ask && {

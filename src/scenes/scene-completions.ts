@@ -16,11 +16,12 @@ export function sceneCompletions(text: string, cursor: number, world: World): Co
   const parent = parentOf(text.slice(0, start), indent.length);
   // A list item such as `- put ann 43` has no field name, so it is completed according to the list's field.
   const of = field === undefined || parent === 'bind' ? parent : field;
-  if (LINES.includes(of)) return inside(lastItem(value), cursor, world, '');
-  if (CONDITIONS.includes(of)) return inside(value.replace(/^[["']+/, ''), cursor, world, '{');
+  if (LINES.includes(of)) return completeLine(lastItem(value), cursor, world, '');
+  if (CONDITIONS.includes(of))
+    return completeLine(value.replace(/^[["']+/, ''), cursor, world, '{');
   const target = [field, parent].includes('action') ? /\bon: +(.*)/.exec(line)?.[1] : undefined;
   if (of === 'highlight' || target !== undefined)
-    return starting(
+    return prefixCompletions(
       lastItem(target ?? value),
       cursor,
       HIGHLIGHTS.map((ref) => ({ text: ref, means: '' })),
@@ -28,7 +29,7 @@ export function sceneCompletions(text: string, cursor: number, world: World): Co
   const isLink = [field, parent].includes('decidedBy');
   const rule = isLink ? /\b(?:decidedBy|rule): +["']?([\w/-]*)$/.exec(line)?.[1] : undefined;
   if (rule !== undefined)
-    return starting(
+    return prefixCompletions(
       rule,
       cursor,
       linkableRules().map((id) => ({ text: id, means: '' })),
@@ -38,7 +39,7 @@ export function sceneCompletions(text: string, cursor: number, world: World): Co
     text: `${name}: `,
     means: means(),
   }));
-  return starting(value, cursor, options);
+  return prefixCompletions(value, cursor, options);
 }
 
 /** Returns the enclosing field: the last one in `before` that is indented less than `column`. */
@@ -57,7 +58,7 @@ const lastItem = (value: string): string => /[^'"[\],]*$/.exec(value)?.[0].trimS
  * Completes a console line or a condition with the console's own completer. A condition is completed as if it followed
  * `wait until {`.
  */
-function inside(typed: string, cursor: number, world: World, opens: '' | '{'): Completions {
+function completeLine(typed: string, cursor: number, world: World, opens: '' | '{'): Completions {
   // Untranslated: this is a console line.
   const line = opens === '' ? typed : `wait until {${typed}`;
   const found = completions(line, line.length, world);
@@ -65,7 +66,7 @@ function inside(typed: string, cursor: number, world: World, opens: '' | '{'): C
   return { ...found, from: found.from + shift, to: found.to + shift };
 }
 
-function starting(typed: string, cursor: number, all: readonly Completion[]): Completions {
+function prefixCompletions(typed: string, cursor: number, all: readonly Completion[]): Completions {
   const options = all.filter(({ text }) => text.startsWith(typed));
   return { from: cursor - typed.length, to: cursor, options, open: true };
 }

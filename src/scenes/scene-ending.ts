@@ -6,14 +6,14 @@ import { mustBeDone, playScene } from './play-scene.ts';
 import type { Scene } from './scene-format.ts';
 import type { StepDone } from './scene-run.ts';
 
-export interface Ending {
+export interface SceneEnding {
   readonly scene: Scene;
   readonly steps: readonly StepDone[];
   readonly world: World;
   readonly at: Micros;
 }
 
-export async function endingOf(scene: Scene): Promise<Ending> {
+export async function playToEnding(scene: Scene): Promise<SceneEnding> {
   const { lab, steps } = await playScene(scene);
   return { scene, steps: steps.map(mustBeDone), world: lab.world, at: lab.conductor.now };
 }

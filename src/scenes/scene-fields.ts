@@ -2,7 +2,7 @@
 
 import { t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
-import { named, PICTURES, FIGURE_NAMES } from '../projections/pictures/views/names.ts';
+import { resolveView, PICTURES, FIGURE_NAMES } from '../projections/pictures/views/names.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 import {
   DEFAULT_SCENE_EDITION,
@@ -21,13 +21,13 @@ import {
   type TryGoal,
   type TrySource,
   type WinningMoment,
-  type WorldSource,
+  type AlternativeRunSource,
 } from './scene-format.ts';
 import { HIGHLIGHTS } from './scene-refs.ts';
 
-type Says<T> = Readonly<Record<keyof T, () => string>>;
+type FieldDescriptions<T> = Readonly<Record<keyof T, () => string>>;
 
-const scene: Says<SceneSource> = {
+const scene: FieldDescriptions<SceneSource> = {
   format: () => '`loom/1`',
   id: () => t('a short name of lowercase letters, digits and hyphens'),
   title: () => t('the question that a student can answer afterward'),
@@ -53,7 +53,7 @@ const scene: Says<SceneSource> = {
         figures: series(FIGURE_NAMES.map((name) => `\`${name}\``)),
         others: series(
           PICTURES.flatMap((name) => {
-            const about = named(name).about?.();
+            const about = resolveView(name).about?.();
             return about === undefined ? [] : t('`{name}` ({about})', { name, about });
           }),
         ),
@@ -64,7 +64,7 @@ const scene: Says<SceneSource> = {
   challenge: () => t('what the student has to reach, from the end of the script on'),
 };
 
-const cluster: Says<SceneSource['cluster']> = {
+const cluster: FieldDescriptions<SceneSource['cluster']> = {
   stores: () => t('from 1 to 7'),
   clients: () => t('from 1 to 4. One if you leave it out'),
   pds: () => t('how many members PD has: 1, 3 or 5. One if you leave it out'),
@@ -73,7 +73,7 @@ const cluster: Says<SceneSource['cluster']> = {
   accounts: () => t('keys that hold money. Loom checks that no transaction changes their total'),
 };
 
-const step: Says<StepSource> = {
+const step: FieldDescriptions<StepSource> = {
   id: () => t('a name for this step'),
   ask: () => t('a question, asked before the step is played'),
   action: () => t('the step waits until the student does this'),
@@ -98,19 +98,19 @@ const step: Says<StepSource> = {
   schedule: () => t('a schedule of transactions, which takes the place of the picture'),
 };
 
-const schedule: Says<StepSchedule> = {
+const schedule: FieldDescriptions<StepSchedule> = {
   text: () => t('the name of an example, such as `lost-update`, or a schedule in its notation'),
   mode: () => t('its mode. `optimistic` if you leave it out'),
   show: () => t('`run`, `turns`, `orders`, `crash` or `crashes`. `run` if you leave it out'),
   compare: () => t('more modes, each of which gets a row in `orders`'),
 };
 
-const action: Says<StepAction> = {
+const action: FieldDescriptions<StepAction> = {
   label: () => t('the words on its button, such as `Kill S1`'),
   on: () => t('what to click in the picture instead, written like a highlight: `store:s1`'),
 };
 
-const trial: Says<TrySource> = {
+const trial: FieldDescriptions<TrySource> = {
   say: () => t('names the handle and asks a question'),
   from: () =>
     t(
@@ -124,12 +124,12 @@ const trial: Says<TrySource> = {
   goal: () => t('what achieves the task'),
 };
 
-const tryGoal: Says<TryGoal> = {
+const tryGoal: FieldDescriptions<TryGoal> = {
   when: () => t('the task is achieved if this condition holds at the end of a move'),
   say: () => t('takes the place of the task, and says what the student has found'),
 };
 
-const handle: Says<HandleSource> = {
+const handle: FieldDescriptions<HandleSource> = {
   name: () => t("its value gets this name, such as `$late`. Use it in lines as `'{{$late}}'`"),
   on: () => t('its place in the figure. Leave it out for a slider below the figure'),
   values: () => t('its positions in order, as numbers or words'),
@@ -138,7 +138,7 @@ const handle: Says<HandleSource> = {
   do: () => t('console lines that come first if this handle was moved'),
 };
 
-const ask: Says<AskSource> = {
+const ask: FieldDescriptions<AskSource> = {
   question: () => t('what the class decides before it sees the answer'),
   options: () => t('two to five answers'),
   answer: () =>
@@ -148,13 +148,13 @@ const ask: Says<AskSource> = {
   tag: () => t('a word at the right store, such as `next leader`'),
 };
 
-const decidedBy: Says<RuleLink> = {
+const decidedBy: FieldDescriptions<RuleLink> = {
   rule: () => t('the rule’s id'),
   holds: () => t('`true` or `false`: the outcome that you mean, if the step has both'),
   step: () => t('the `id` of an earlier step, if the decision was made there'),
 };
 
-const option: Says<OptionSource> = {
+const option: FieldDescriptions<OptionSource> = {
   id: () => t('a name. `s2` also makes the store S2 in the picture clickable'),
   text: () => t('the answer, in a few words'),
   note: () => t('why it looks right'),
@@ -162,12 +162,12 @@ const option: Says<OptionSource> = {
   world: () => t('the same run, changed so that this answer is right'),
 };
 
-const world: Says<WorldSource> = {
+const world: FieldDescriptions<AlternativeRunSource> = {
   name: () => t('follows the words “See what happens if”: `S3 wins`'),
   script: () => t('steps in place of the step’s own'),
 };
 
-const challenge: Says<ChallengeSource> = {
+const challenge: FieldDescriptions<ChallengeSource> = {
   task: () => t('what to reach, as a request: `Make two stores lead at once.`'),
   solved: () => t('the headline when it is reached: `Two stores led at once.`'),
   because: () => t('why it worked, shown after a win: one text, or a list of reasons'),
@@ -183,13 +183,13 @@ const challenge: Says<ChallengeSource> = {
   wrong: () => t('lists of console lines that must not solve it'),
 };
 
-const goal: Says<GoalSource> = {
+const goal: FieldDescriptions<GoalSource> = {
   text: () => t('the goal in words'),
   when: () => t('its condition. It counts as soon as it was true once'),
   end: () => t('`true`: it is checked off only while it holds, and must still hold in the end'),
 };
 
-const reason: Says<ReasonSource> = {
+const reason: FieldDescriptions<ReasonSource> = {
   text: () => t('why the run won'),
   when: () =>
     t(
@@ -197,12 +197,12 @@ const reason: Says<ReasonSource> = {
     ),
 };
 
-const moment: Says<WinningMoment> = {
+const moment: FieldDescriptions<WinningMoment> = {
   before: () => t('a condition. The picture stops just before it first held'),
   figure: () => t('a figure that takes the picture’s place, such as `election`'),
 };
 
-const rule: Says<RuleSource> = {
+const rule: FieldDescriptions<RuleSource> = {
   rule: () => t('the rule, such as `M01`. `rules` in the console lists all of them'),
   text: () => t('the rule in words: `Never vote for an older log`'),
 };

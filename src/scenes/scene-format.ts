@@ -48,7 +48,7 @@
 import type { Mode } from '../sim/mark.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros } from '../tikv/ids.ts';
-import type { Text } from '../language/authored.ts';
+import type { LocalizedText } from '../language/authored.ts';
 import type { FigureName, Picture } from '../projections/pictures/views/names.ts';
 
 export const SCENE_FORMAT = 'loom/1';
@@ -77,7 +77,7 @@ export type Steer =
 export interface SceneSource {
   readonly format: typeof SCENE_FORMAT;
   readonly id: string;
-  readonly title: Text;
+  readonly title: LocalizedText;
   /** How long the scene takes if you read everything. */
   readonly minutes?: number;
   /** The edition of the engine that the scene was written for. Read it with `editionOf`. */
@@ -123,9 +123,9 @@ export interface StepSource {
   readonly expect?: readonly string[];
   readonly highlight?: readonly string[];
   /** The step's heading: one short sentence, shown above the text in `say`. */
-  readonly title?: Text;
+  readonly title?: LocalizedText;
   /** The step's text. Words written as `[the entry](entry:7)` are styled to match that item in the picture. */
-  readonly say: Text;
+  readonly say: LocalizedText;
   /** `picture` and `show` override the scene's values for this step. */
   readonly picture?: Picture;
   readonly show?: readonly string[];
@@ -155,7 +155,7 @@ export interface StepSchedule {
  */
 export interface StepAction {
   /** The button's label, such as “Kill S1”. */
-  readonly label: Text;
+  readonly label: LocalizedText;
   /** An item in the picture that the student can click instead of the button, such as `store:s1`. */
   readonly on?: string;
 }
@@ -166,7 +166,7 @@ export interface StepAction {
  */
 export interface TrySource {
   /** The task for the student. It should name the handle and ask a question. */
-  readonly say: Text;
+  readonly say: LocalizedText;
   /**
    * The id of the step to rewind to. Whenever the student moves a handle, the scene is replayed up to that step, and
    * `do` runs in place of the remaining steps. Without `from`, each move continues where the previous one ended.
@@ -187,7 +187,7 @@ export interface TryGoal {
   /** The condition for success. It is checked after the student has moved a handle and the commands have run. */
   readonly when: string;
   /** Replaces the task's text once the goal is met, and says what the student has found. */
-  readonly say: Text;
+  readonly say: LocalizedText;
 }
 
 export type HandleValue = number | string;
@@ -201,23 +201,23 @@ export interface HandleSource {
   /** The handle's initial value, which corresponds to what happened in the scene itself. */
   readonly start?: HandleValue;
   /** The handle's label, or a list with one label for each value. */
-  readonly label: Text | readonly Text[];
+  readonly label: LocalizedText | readonly LocalizedText[];
   /** Console commands to run if this handle was moved. They run before the commands in `TrySource.do`. */
   readonly do?: readonly string[];
 }
 
 /** A multiple-choice question that the student answers before the step is played. */
 export interface AskSource {
-  readonly question: Text;
+  readonly question: LocalizedText;
   readonly options: readonly OptionSource[];
   /** The id of the right option, or an expression that gives it once the step is played. */
   readonly answer: string;
   /** The principle behind the answer, in one sentence. */
-  readonly rule?: Text;
+  readonly rule?: LocalizedText;
   /** The rule in the engine that decides the answer. A string is shorthand for `{ rule: id }`. */
   readonly decidedBy?: string | RuleLink;
   /** A short label that the picture shows next to the right answer, such as “next leader”. */
-  readonly tag?: Text;
+  readonly tag?: LocalizedText;
 }
 
 /** Links a question to a rule of the engine, and selects the evaluation of that rule that explains the answer. */
@@ -232,28 +232,28 @@ export interface RuleLink {
 export interface OptionSource {
   /** Identifies the option. If it is a node's name, the picture draws a ring around that node. */
   readonly id: string;
-  readonly text: Text;
+  readonly text: LocalizedText;
   /** Why a student might choose this option. */
-  readonly note?: Text;
+  readonly note?: LocalizedText;
   /** Students who chose this option see this text instead of the step's `say`. */
-  readonly why?: Text;
-  readonly world?: WorldSource;
+  readonly why?: LocalizedText;
+  readonly world?: AlternativeRunSource;
 }
 
 /** An alternative run in which this option is the right answer. Its script replaces the step that asks the question. */
-export interface WorldSource {
+export interface AlternativeRunSource {
   /** The run's name, such as “S3 wins”. It must complete the phrase “See what happens if”. */
-  readonly name: Text;
+  readonly name: LocalizedText;
   readonly script: readonly Omit<StepSource, 'ask' | 'action' | 'try'>[];
 }
 
 export interface ChallengeSource {
   /** The student's task, such as “Lose a confirmed write.” */
-  readonly task: Text;
+  readonly task: LocalizedText;
   /** The headline after a win, such as “You lost a confirmed write.” */
-  readonly solved: Text;
+  readonly solved: LocalizedText;
   /** Explains after a win why it worked. Given a list, the page shows the first reason whose condition holds. */
-  readonly because?: Text | readonly ReasonSource[];
+  readonly because?: LocalizedText | readonly ReasonSource[];
   readonly moment?: WinningMoment;
   readonly goals: readonly GoalSource[];
   /** The attempt fails as soon as one of these conditions holds. */
@@ -263,7 +263,7 @@ export interface ChallengeSource {
   /** The student may switch off one of these rules, such as M01. */
   readonly rules?: readonly RuleSource[];
   readonly budget?: { readonly actions?: number; readonly time?: string };
-  readonly hints?: readonly Text[];
+  readonly hints?: readonly LocalizedText[];
   /** Sample solutions. Each is a list of console lines that solves the challenge. */
   readonly solution: readonly (readonly string[])[];
   /** Lists of console lines that must not solve the challenge. Doing nothing must not solve it either. */
@@ -278,7 +278,7 @@ export interface WinningMoment {
 }
 
 export interface GoalSource {
-  readonly text: Text;
+  readonly text: LocalizedText;
   readonly when: string;
   /**
    * Normally, a goal stays met once its condition has held. With `end`, the condition must still hold when all other
@@ -288,7 +288,7 @@ export interface GoalSource {
 }
 
 export interface ReasonSource {
-  readonly text: Text;
+  readonly text: LocalizedText;
   /** The condition under which this explanation is shown. If it is omitted, the explanation applies to every win. */
   readonly when?: string;
 }
@@ -296,11 +296,11 @@ export interface ReasonSource {
 export interface RuleSource {
   readonly rule: string;
   /** The rule in plain words, such as “Never vote for an older log.” */
-  readonly text: Text;
+  readonly text: LocalizedText;
 }
 
 /** Makes all fields of `T` required. The fields in `Nullable` may be null. */
-type Whole<T, Nullable extends keyof T = never> = Required<Omit<T, Nullable>> & {
+type Complete<T, Nullable extends keyof T = never> = Required<Omit<T, Nullable>> & {
   readonly [Field in Nullable]-?: Exclude<T[Field], undefined> | null;
 };
 
@@ -308,51 +308,51 @@ type Whole<T, Nullable extends keyof T = never> = Required<Omit<T, Nullable>> & 
 export interface Scene
   extends
     Omit<
-      Whole<SceneSource, 'minutes' | 'picture' | 'start'>,
+      Complete<SceneSource, 'minutes' | 'picture' | 'start'>,
       'cluster' | 'script' | 'challenge' | 'show' | 'setup' | 'edition'
     >,
     Pick<SceneSource, 'setup' | 'edition'> {
   /** The optional parts of the figure to draw. No default is filled in, because that would change stored scenes. */
   readonly show?: readonly string[];
   readonly cluster: Required<SceneSource['cluster']>;
-  readonly script: readonly Step[];
+  readonly script: readonly SceneStep[];
   readonly challenge: Challenge | null;
 }
 
-export interface Step
+export interface SceneStep
   extends
     Omit<
-      Whole<StepSource, 'until' | 'title'>,
+      Complete<StepSource, 'until' | 'title'>,
       'ask' | 'action' | 'picture' | 'show' | 'try' | 'setup' | 'schedule'
     >,
     Pick<StepSource, 'action' | 'picture' | 'show' | 'setup' | 'schedule'> {
-  readonly ask: Ask | null;
-  readonly try?: Try;
+  readonly ask: SceneQuestion | null;
+  readonly try?: StepTry;
 }
 
-export interface Try extends Omit<TrySource, 'handles' | 'do'> {
-  readonly handles: readonly Handle[];
+export interface StepTry extends Omit<TrySource, 'handles' | 'do'> {
+  readonly handles: readonly TryHandle[];
   readonly do: readonly string[];
 }
 
-export interface Handle extends Omit<HandleSource, 'do'> {
+export interface TryHandle extends Omit<HandleSource, 'do'> {
   readonly do: readonly string[];
 }
 
-export interface Ask
+export interface SceneQuestion
   extends
-    Omit<Whole<AskSource, 'rule' | 'tag'>, 'options' | 'decidedBy'>,
+    Omit<Complete<AskSource, 'rule' | 'tag'>, 'options' | 'decidedBy'>,
     Pick<AskSource, 'decidedBy'> {
-  readonly options: readonly Option[];
+  readonly options: readonly SceneOption[];
 }
 
-export interface Option extends Omit<Whole<OptionSource, 'note' | 'why'>, 'world'> {
-  readonly world: OtherWorld | null;
+export interface SceneOption extends Omit<Complete<OptionSource, 'note' | 'why'>, 'world'> {
+  readonly world: AlternativeRun | null;
 }
 
-export interface OtherWorld {
-  readonly name: Text;
-  readonly script: readonly Step[];
+export interface AlternativeRun {
+  readonly name: LocalizedText;
+  readonly script: readonly SceneStep[];
 }
 
 export interface Challenge

@@ -4,7 +4,7 @@ import { bytesOf } from '../base/bytes.ts';
 import { printCommand } from '../lab/commands/print-command.ts';
 import { sampled } from '../testing/harness/whole-matrix.ts';
 import { readScene, writeScene } from './scene-reader.ts';
-import { readSceneText, writeSceneText } from './scene-text.ts';
+import { readSceneText, writeSceneText } from './scene-yaml.ts';
 
 const WRITTEN = `format: loom/1
 id: depose

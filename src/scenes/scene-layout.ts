@@ -5,11 +5,11 @@ import { Document, isCollection, isMap, isScalar, Pair, Scalar, YAMLMap, YAMLSeq
 import { isRecord } from '../base/plain.ts';
 import { answerExpression } from './scene-answer.ts';
 import { fieldsUnder } from './scene-fields.ts';
-import type { Ask, ReasonSource } from './scene-format.ts';
+import type { SceneQuestion, ReasonSource } from './scene-format.ts';
 
 type Node = Scalar | YAMLMap | YAMLSeq;
 
-export interface Layout {
+export interface YamlLayout {
   /** The number of spaces for each level. */
   readonly indent?: number;
   /** Writes everything on one line, for use between brackets. */
@@ -17,7 +17,7 @@ export interface Layout {
 }
 
 /** Writes the fields of an object. `parent` is the field that holds it: `script` for a step, and empty for a scene. */
-export function writeFields(parent: string, fields: object, layout: Layout = {}): string {
+export function writeFields(parent: string, fields: object, layout: YamlLayout = {}): string {
   const map = mapOf(parent, withoutDefaults(fields) as object);
   map.flow = layout.isFlow ?? false;
   return print(map, layout.indent);
@@ -115,13 +115,13 @@ function shorthandOf(name: string, value: unknown): unknown {
       return reason !== undefined && reason.when === undefined ? reason.text : value;
     }
     case 'ask':
-      return withShortAnswer(value as Ask);
+      return withShortAnswer(value as SceneQuestion);
     default:
       return value;
   }
 }
 
-function withShortAnswer(ask: Ask): Ask {
+function withShortAnswer(ask: SceneQuestion): SceneQuestion {
   const named = ask.options.find(
     ({ id }) => answerExpression({ ...ask, answer: id }) === ask.answer,
   );

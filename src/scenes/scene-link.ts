@@ -10,31 +10,31 @@ import type { Scene } from './scene-format.ts';
 import { forClass, packScene, unpackScene } from './for-students.ts';
 import { readScene, writeScene } from './scene-reader.ts';
 
-const MARK = '#s=';
+const PREFIX = '#s=';
 /** Many programs truncate longer links. */
-export const MADE_MAX = 16_000;
+export const SCENE_LINK_LENGTH_MAX = 16_000;
 
 /** Returns the URL fragment, without a length limit. Links go to students, so a challenge's solutions are removed. */
 export const sceneFragment = (scene: Scene): string =>
-  `${MARK}${writeBody(writeScene(packScene(forClass(scene))))}`;
+  `${PREFIX}${writeBody(writeScene(packScene(forClass(scene))))}`;
 
 export function writeSceneLink(scene: Scene): Read<{ readonly fragment: string }> {
   const fragment = sceneFragment(scene);
-  return fragment.length <= MADE_MAX
+  return fragment.length <= SCENE_LINK_LENGTH_MAX
     ? { ok: true, fragment }
     : refuse(
         t(
           'This link would have {length} characters, and many programs cut off links longer than {most}. Put the file beside Loom on your server, and use ?scene=lesson.yaml',
-          { length: fragment.length, most: MADE_MAX },
+          { length: fragment.length, most: SCENE_LINK_LENGTH_MAX },
         ),
       );
 }
 
-export const isSceneLink = (fragment: string): boolean => fragment.startsWith(MARK);
+export const isSceneLink = (fragment: string): boolean => fragment.startsWith(PREFIX);
 
 /** Never throws for bad input. */
 export function readSceneLink(fragment: string): Read<{ readonly scene: Scene }> {
-  const body = readBody(fragment.slice(MARK.length).trim(), 'lesson');
+  const body = readBody(fragment.slice(PREFIX.length).trim(), 'lesson');
   if (!body.ok) return body;
   const read = readScene(unpackScene(body.content));
   return read.ok ? read : refuse(problemWords(read.problem, body.content));
@@ -45,8 +45,8 @@ const CARRIED = '&s=';
 /** Returns a suffix for a run's link that embeds its challenge, for recipients who lack it. Empty if it would be too long. */
 export function carryScene(scene: Scene): string {
   const made = writeSceneLink(scene);
-  return made.ok ? made.fragment.replace(MARK, CARRIED) : '';
+  return made.ok ? made.fragment.replace(PREFIX, CARRIED) : '';
 }
 
 export const carriedScene = (link: string): Read<{ readonly scene: Scene }> =>
-  readSceneLink(`${MARK}${link.split(CARRIED)[1] ?? ''}`);
+  readSceneLink(`${PREFIX}${link.split(CARRIED)[1] ?? ''}`);

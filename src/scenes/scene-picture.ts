@@ -1,47 +1,48 @@
 // Determines which picture a lesson's step shows, and which parts and Region its figure draws.
 
-import type { FigureAsk } from '../projections/pictures/figures/kit/figure.ts';
+import type { FigureOptions } from '../projections/pictures/figures/kit/figure.ts';
 import type { RegionId } from '../tikv/ids.ts';
 import {
   figureOf,
-  named,
+  resolveView,
   replacesCluster,
   type Picture,
 } from '../projections/pictures/views/names.ts';
-import type { Scene, Step } from './scene-format.ts';
+import type { Scene, SceneStep } from './scene-format.ts';
 
-export const pictureOf = (scene: Scene, step: Step | undefined): Picture | null =>
+export const pictureOf = (scene: Scene, step: SceneStep | undefined): Picture | null =>
   step?.schedule === undefined ? (step?.picture ?? scene.picture) : 'schedule';
 
 /** Returns this step if it has a figure, or else the nearest step that does. Ties go to the earlier step. */
-export function figureStepFor(scene: Scene, step: Step | undefined): Step | undefined {
-  const hasFigure = (each: Step | undefined): boolean => replacesCluster(pictureOf(scene, each));
+export function figureStepFor(scene: Scene, step: SceneStep | undefined): SceneStep | undefined {
+  const hasFigure = (each: SceneStep | undefined): boolean =>
+    replacesCluster(pictureOf(scene, each));
   if (step !== undefined && hasFigure(step)) return step;
-  const distance = (each: Step): number =>
+  const distance = (each: SceneStep): number =>
     Math.abs(scene.script.indexOf(each) - scene.script.findIndex((it) => it === step));
   return scene.script.filter(hasFigure).toSorted((a, b) => distance(a) - distance(b))[0];
 }
 
 /** Returns the cluster picture to show instead of a step's figure. Null selects the default, with logs and terms. */
-export function clusterFor(scene: Scene, step: Step | undefined): Picture | null {
+export function clusterFor(scene: Scene, step: SceneStep | undefined): Picture | null {
   const picture = pictureOf(scene, step);
   if (!replacesCluster(picture)) return picture;
   return figureOf(picture) === 'logs' ? null : 'regions';
 }
 
 /** A step with its own picture does not inherit the scene's `show` parts. */
-export function partsOf(scene: Scene, step: Step | undefined): readonly string[] {
+export function shownParts(scene: Scene, step: SceneStep | undefined): readonly string[] {
   const picture = pictureOf(scene, step);
   const shown = step?.show ?? (picture === scene.picture ? scene.show : undefined) ?? [];
-  return [...shown, ...(named(picture).parts ?? [])];
+  return [...shown, ...(resolveView(picture).parts ?? [])];
 }
 
 /** A figure shows the first Region that the step highlights, or `region` if there is none. */
-export function askOf(
+export function figureRequestOf(
   show: readonly string[],
   highlight: readonly string[],
   region: RegionId,
-): FigureAsk {
+): FigureOptions {
   const marked = highlight.map((ref) => /^region:r(\d+)$/.exec(ref)?.[1]).find(Boolean);
   return { region: marked === undefined ? region : Number(marked), show, highlight };
 }

@@ -4,7 +4,7 @@
 import * as v from 'valibot';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { CLIENTS_MAX, STORES_AT_START } from '../sim/cluster-config.ts';
-import { whole } from '../lab/commands/atoms.ts';
+import { integer } from '../lab/commands/atoms.ts';
 import { edition as knownEdition } from '../lab/commands/settings.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 import { MODES } from '../sim/mark.ts';
@@ -29,11 +29,11 @@ import {
   text,
   words,
 } from './field-schemas.ts';
-import { figureProblem } from './figure-meaning.ts';
+import { figureProblem } from './validate-figures.ts';
 import { answerExpression, answerProblem } from './scene-answer.ts';
 import { namesRead, orderBindings } from './scene-bindings.ts';
 import { SCENE_FORMAT, SCHEDULE_SHOWS, type Scene } from './scene-format.ts';
-import { meaningProblem } from './scene-meaning.ts';
+import { semanticProblem } from './validate-scene.ts';
 
 export type SceneRead =
   | { readonly ok: true; readonly scene: Scene }
@@ -50,9 +50,9 @@ export function readScene(data: unknown): SceneRead {
   }
   const checked = readShape(SceneSchema, data, adviceFor);
   if (!checked.ok) return checked;
-  const given = checked.value as Scene;
-  const scene = { ...given, script: orderBindings(given.script) };
-  const problem = meaningProblem(scene) ?? figureProblem(scene);
+  const raw = checked.value as Scene;
+  const scene = { ...raw, script: orderBindings(raw.script) };
+  const problem = semanticProblem(scene) ?? figureProblem(scene);
   return problem === null ? { ok: true, scene } : { ok: false, problem };
 }
 
@@ -110,7 +110,7 @@ const steer = v.union(
   [
     v.strictObject({ electionTimeout: v.record(node, duration) }),
     v.strictObject({
-      latency: v.strictObject({ from: node, to: node, ms: whole(1, 60_000) }),
+      latency: v.strictObject({ from: node, to: node, ms: integer(1, 60_000) }),
     }),
     v.strictObject({
       hold: v.strictObject({
@@ -171,16 +171,16 @@ const trial = v.strictObject({
  * Whether an action is given as just a text, which may be a map from language codes to translations. The action's field
  * `on` looks like a language code, so it has to be excluded.
  */
-const isText = (given: unknown): boolean =>
-  !isRecord(given) || Object.keys(given).every((key) => key !== 'on' && LANGUAGE.test(key));
+const isText = (raw: unknown): boolean =>
+  !isRecord(raw) || Object.keys(raw).every((key) => key !== 'on' && LANGUAGE.test(key));
 
 /** The schema for a step's action button. `action: Kill S1` is shorthand for `action: { label: Kill S1 }`. */
 const action = v.pipe(
   v.custom<unknown>(
-    (given) => typeof given === 'string' || isRecord(given),
+    (raw) => typeof raw === 'string' || isRecord(raw),
     () => t('must be the words on its button, such as `action: Kill S1`'),
   ),
-  v.transform((given) => (isText(given) ? { label: given } : given)),
+  v.transform((raw) => (isText(raw) ? { label: raw } : raw)),
   v.strictObject({ label: words(40), on: v.exactOptional(text(80)) }),
 );
 
@@ -217,12 +217,12 @@ const plain = {
  * Wraps a step's schema so that it also accepts `hi`, the legacy name of `highlight`. Files and links that teachers
  * have shared may still use that name.
  */
-const orOlder = <Step extends v.GenericSchema>(schema: Step) =>
+const withLegacyNames = <Step extends v.GenericSchema>(schema: Step) =>
   v.pipe(
     v.unknown(),
-    v.transform((given) => {
-      if (fieldOf(given, 'hi') === undefined) return given;
-      const { hi, ...rest } = given as { hi: unknown };
+    v.transform((raw) => {
+      if (fieldOf(raw, 'hi') === undefined) return raw;
+      const { hi, ...rest } = raw as { hi: unknown };
       return { highlight: hi, ...rest };
     }),
     schema,
@@ -247,7 +247,7 @@ const option = v.strictObject(
         v.strictObject({
           name: words(80),
           script: v.pipe(
-            v.array(orOlder(worldStep), () => t('must be a list of steps')),
+            v.array(withLegacyNames(worldStep), () => t('must be a list of steps')),
             v.minLength(1, () => t('is empty. A world needs at least one step')),
             v.maxLength(8, () => t('has more than 8 steps')),
           ),
@@ -278,7 +278,7 @@ const writtenAsk = v.strictObject({
     t('must be the id of one option, or an expression in quotes'),
   ),
   rule: v.optional(v.nullable(words(200)), null),
-  decidedBy: v.exactOptional(v.lazy((given) => (isRecord(given) ? ruleLink : ruleId))),
+  decidedBy: v.exactOptional(v.lazy((raw) => (isRecord(raw) ? ruleLink : ruleId))),
   tag: v.optional(v.nullable(words(30)), null),
 });
 
@@ -286,12 +286,12 @@ const ask = v.pipe(
   writtenAsk,
   v.forward(
     v.check(
-      (given) => answerProblem(given) === null,
+      (raw) => answerProblem(raw) === null,
       ({ input }) => answerProblem(input) ?? '',
     ),
     ['answer'],
   ),
-  v.transform((given) => ({ ...given, answer: answerExpression(given) })),
+  v.transform((raw) => ({ ...raw, answer: answerExpression(raw) })),
 );
 
 const step = v.strictObject({
@@ -321,7 +321,7 @@ const attempts = v.pipe(
  */
 const reasons = v.pipe(
   v.unknown(),
-  v.transform((given) => (Array.isArray(given) ? given : [{ text: given }])),
+  v.transform((raw) => (Array.isArray(raw) ? raw : [{ text: raw }])),
   v.array(v.strictObject({ text: words(LONGEST_SAY), when: v.exactOptional(line) })),
   v.maxLength(8, () => t('has more than 8 reasons')),
 );
@@ -367,7 +367,7 @@ const challenge = v.strictObject({
   ),
   budget: v.optional(
     v.strictObject({
-      actions: v.optional(v.nullable(whole(1, 100)), null),
+      actions: v.optional(v.nullable(integer(1, 100)), null),
       time: v.optional(v.nullable(duration), null),
     }),
     { actions: null, time: null },
@@ -389,7 +389,7 @@ const challenge = v.strictObject({
 const edition = v.pipe(
   v.unknown(),
   v.check(
-    (given) => typeof given !== 'number' || given <= NEWEST_EDITION,
+    (raw) => typeof raw !== 'number' || raw <= NEWEST_EDITION,
     () =>
       t('is newer than this version of Loom. Use a newer version, or write {newest}', {
         newest: NEWEST_EDITION,
@@ -402,13 +402,13 @@ export const SceneSchema = v.strictObject({
   format: v.literal(SCENE_FORMAT),
   id: slug,
   title: words(80),
-  minutes: v.optional(v.nullable(whole(1, 120)), null),
+  minutes: v.optional(v.nullable(integer(1, 120)), null),
   edition: v.exactOptional(edition),
-  seed: whole(0, SEED_MAX),
+  seed: integer(0, SEED_MAX),
   cluster: v.strictObject(
     {
-      stores: whole(1, STORES_AT_START),
-      clients: v.optional(whole(1, CLIENTS_MAX), 1),
+      stores: integer(1, STORES_AT_START),
+      clients: v.optional(integer(1, CLIENTS_MAX), 1),
       pds: v.exactOptional(v.picklist([1, 3, 5], () => t('must be 1, 3 or 5'))),
       config: v.optional(
         v.record(
@@ -448,7 +448,7 @@ export const SceneSchema = v.strictObject({
   picture: v.optional(v.nullable(picture), null),
   show,
   script: v.pipe(
-    v.array(orOlder(step), () => t('must be a list of steps')),
+    v.array(withLegacyNames(step), () => t('must be a list of steps')),
     v.minLength(1, () => t('is empty. A scene needs at least one step')),
     v.maxLength(STEPS_MAX, () =>
       t('has more than {most} steps. Divide this scene in two', { most: STEPS_MAX }),
@@ -458,15 +458,16 @@ export const SceneSchema = v.strictObject({
 });
 
 /** Field names that are reserved for a future version of Loom. */
-const LATER =
+const RESERVED_FIELDS =
   /^(?:exercise|checkpoint|handout|invariants|pace|profile|regions|data|snapshot|mystery)$/;
 
 /** Metadata fields that authors know from other formats. In a scene, such information goes in a comment. */
-const REMARKS = /^(?:authors?|description|notes?|comment|source|license|version|date)$/;
+const METADATA_FIELDS = /^(?:authors?|description|notes?|comment|source|license|version|date)$/;
 
 export function adviceFor(field: string): string | null {
-  if (LATER.test(field)) return t('is not supported by this version of Loom yet. Remove it.');
-  return REMARKS.test(field)
+  if (RESERVED_FIELDS.test(field))
+    return t('is not supported by this version of Loom yet. Remove it.');
+  return METADATA_FIELDS.test(field)
     ? t('is not a field here. Write it as a comment: # {field}: …', { field })
     : null;
 }

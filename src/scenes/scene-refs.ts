@@ -54,13 +54,13 @@ export function refProblem(ref: string, nodes: readonly string[]): string | null
     return t('This highlights nothing. Write it like {example}.', {
       example: series(known.examples),
     });
-  const stranger = (/^(?:key|lock|txn)$/.test(kind) ? '' : rest)
+  const unknownNode = (/^(?:key|lock|txn)$/.test(kind) ? '' : rest)
     .split(/[-/]/)
     .find((part) => /^[sc]\d+$/.test(part) && !nodes.includes(part));
-  return stranger === undefined
+  return unknownNode === undefined
     ? null
     : t('There is no node {node} in this cluster. Nodes: {nodes}.', {
-        node: stranger,
+        node: unknownNode,
         nodes: series(nodes),
       });
 }

@@ -9,7 +9,13 @@ import { withPds, type ClusterConfig } from '../sim/cluster-config.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import { t, paragraph } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
-import { WITHHELD, type Ask, type OtherWorld, type Scene, type Step } from './scene-format.ts';
+import {
+  WITHHELD,
+  type SceneQuestion,
+  type AlternativeRun,
+  type Scene,
+  type SceneStep,
+} from './scene-format.ts';
 import { steerLines } from './steer-lines.ts';
 import { plainText, type StepTexts } from './scene-words.ts';
 import {
@@ -44,7 +50,7 @@ export interface StepFailed extends StepProblem {
   readonly at: number;
 }
 
-export type StepAnswer = StepDone | StepFailed;
+export type SceneStepResult = StepDone | StepFailed;
 
 /** Converts a scene's `cluster` field to the simulator's configuration. */
 export const clusterOf = ({ cluster }: Pick<Scene, 'cluster'>): ClusterConfig => ({
@@ -58,7 +64,7 @@ export const clusterOf = ({ cluster }: Pick<Scene, 'cluster'>): ClusterConfig =>
 });
 
 /** Returns the condition that a scene waits for before it applies `steer`: the first Region has all its replicas. */
-function opened({ cluster }: Scene): string {
+function readyCondition({ cluster }: Scene): string {
   const most = cluster.config['replication.max-replicas'];
   const replicas = Math.min(cluster.stores, typeof most === 'number' ? most : cluster.stores);
   // Untranslated: this is an expression.
@@ -89,7 +95,7 @@ export class SceneRun {
    */
   async begin(): Promise<StepFailed | null> {
     if (this.scene.start === null) {
-      const problem = await waitFor(this.#lab, opened(this.scene), OPENS_WITHIN);
+      const problem = await waitFor(this.#lab, readyCondition(this.scene), OPENS_WITHIN);
       if (problem !== null) return this.#failed(null, { ...problem, place: 'opening' });
     }
     for (const [i, steer] of this.scene.steer.entries()) {
@@ -111,7 +117,7 @@ export class SceneRun {
   }
 
   /** Plays the next step. Call it only after `begin`, and only while steps remain. */
-  async next(): Promise<StepAnswer> {
+  async next(): Promise<SceneStepResult> {
     const step = must(this.scene.script[this.#next], 'a step');
     const answer = await this.#play(step, step.ask);
     if (answer.ok) this.#next += 1;
@@ -123,23 +129,23 @@ export class SceneRun {
    * would be right. `onStep` is called with the result of each step of the script.
    */
   async other(
-    { script }: OtherWorld,
-    told: (step: StepAnswer) => void = () => undefined,
-  ): Promise<StepAnswer> {
+    { script }: AlternativeRun,
+    onStep: (step: SceneStepResult) => void = () => undefined,
+  ): Promise<SceneStepResult> {
     const ask = this.scene.script[this.#next]?.ask ?? null;
     for (const [i, step] of script.entries()) {
       const isLast = i === script.length - 1;
       const answer = await this.#play(step, isLast ? ask : null);
-      told(answer);
+      onStep(answer);
       if (!answer.ok || isLast) return answer;
     }
     // Untranslated: this reports a bug in Loom.
     throw new Error('a world without steps');
   }
 
-  async #play(step: Step, ask: Ask | null): Promise<StepAnswer> {
-    const given = (await this.#setUp(step.id, step.setup)) ?? (await this.#give(step));
-    if (!Array.isArray(given)) return given;
+  async #play(step: SceneStep, ask: SceneQuestion | null): Promise<SceneStepResult> {
+    const issued = (await this.#setUp(step.id, step.setup)) ?? (await this.#give(step));
+    if (!Array.isArray(issued)) return issued;
     const problem =
       (await waitFor(this.#lab, step.until, step.within)) ??
       (await bindValues(this.#lab, step.bind, this.#bound)) ??
@@ -151,7 +157,7 @@ export class SceneRun {
       ok: true,
       id: step.id,
       at: await this.#lab.now(),
-      lines: given,
+      lines: issued,
       bound: { ...this.#bound },
       highlight: step.highlight.map((ref) => plainText(ref, this.#bound)),
       answer,
@@ -160,7 +166,10 @@ export class SceneRun {
   }
 
   /** Evaluates the question's `answer` against the cluster, and returns the id of the right option. */
-  async #answerOf({ id }: Step, { answer: text, options }: Ask): Promise<string | StepFailed> {
+  async #answerOf(
+    { id }: SceneStep,
+    { answer: text, options }: SceneQuestion,
+  ): Promise<string | StepFailed> {
     const found = await this.#lab.evaluate(text);
     if (!found.ok)
       return this.#failed(id, { place: 'ask.answer', values: [], text, reason: found.reason });
@@ -175,7 +184,7 @@ export class SceneRun {
     return this.#failed(id, { place: 'ask.answer', values: [], text, reason });
   }
 
-  async #give(step: Step): Promise<string[] | StepFailed> {
+  async #give(step: SceneStep): Promise<string[] | StepFailed> {
     const lines: string[] = [];
     for (const [i, line] of step.do.entries()) {
       const answer = await this.#lab.run(line);

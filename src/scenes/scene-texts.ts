@@ -1,11 +1,18 @@
 // Visits or transforms every user-facing text of a scene (a lesson or challenge), in reading order.
 
-import type { Text } from '../language/authored.ts';
-import type { Ask, Challenge, Handle, Scene, Step, Try } from './scene-format.ts';
+import type { LocalizedText } from '../language/authored.ts';
+import type {
+  SceneQuestion,
+  Challenge,
+  TryHandle,
+  Scene,
+  SceneStep,
+  StepTry,
+} from './scene-format.ts';
 
-type Change = (text: Text) => Text;
+type Change = (text: LocalizedText) => LocalizedText;
 
-export const hasLabelList = (label: Handle['label']): label is readonly Text[] =>
+export const hasLabelList = (label: TryHandle['label']): label is readonly LocalizedText[] =>
   Array.isArray(label);
 
 export function withTexts(scene: Scene, change: Change): Scene {
@@ -17,8 +24,8 @@ export function withTexts(scene: Scene, change: Change): Scene {
   };
 }
 
-export function textsOfScene(scene: Scene): Text[] {
-  const texts: Text[] = [];
+export function textsOfScene(scene: Scene): LocalizedText[] {
+  const texts: LocalizedText[] = [];
   withTexts(scene, (text) => {
     texts.push(text);
     return text;
@@ -26,7 +33,7 @@ export function textsOfScene(scene: Scene): Text[] {
   return texts;
 }
 
-const stepWith = (step: Step, change: Change): Step => ({
+const stepWith = (step: SceneStep, change: Change): SceneStep => ({
   ...step,
   ask: step.ask && askWith(step.ask, change),
   ...(step.action && { action: { ...step.action, label: change(step.action.label) } }),
@@ -35,7 +42,7 @@ const stepWith = (step: Step, change: Change): Step => ({
   ...(step.try && { try: tryWith(step.try, change) }),
 });
 
-const askWith = (ask: Ask, change: Change): Ask => ({
+const askWith = (ask: SceneQuestion, change: Change): SceneQuestion => ({
   ...ask,
   question: change(ask.question),
   options: ask.options.map(({ id, text, note, why, world }) => ({
@@ -52,7 +59,7 @@ const askWith = (ask: Ask, change: Change): Ask => ({
   tag: ask.tag && change(ask.tag),
 });
 
-const tryWith = (tried: Try, change: Change): Try => ({
+const tryWith = (tried: StepTry, change: Change): StepTry => ({
   ...tried,
   say: change(tried.say),
   handles: tried.handles.map(({ label, ...handle }) => ({
@@ -63,8 +70,9 @@ const tryWith = (tried: Try, change: Change): Try => ({
 });
 
 function challengeWith(challenge: Challenge, change: Change): Challenge {
-  const listWith = <Item extends { readonly text: Text }>(items: readonly Item[]): Item[] =>
-    items.map((item) => ({ ...item, text: change(item.text) }));
+  const listWith = <Item extends { readonly text: LocalizedText }>(
+    items: readonly Item[],
+  ): Item[] => items.map((item) => ({ ...item, text: change(item.text) }));
   return {
     ...challenge,
     task: change(challenge.task),

@@ -4,16 +4,16 @@
 import type { FieldProblem } from '../lab/syntax/field-path.ts';
 import { inLanguage, languagesOf } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
-import { figureProblem } from './figure-meaning.ts';
+import { figureProblem } from './validate-figures.ts';
 import type { Scene } from './scene-format.ts';
-import { meaningProblem } from './scene-meaning.ts';
+import { semanticProblem } from './validate-scene.ts';
 import { textsOfScene, withTexts } from './scene-texts.ts';
 
 /** Returns the first problem in each language. */
 export const translationProblems = (scene: Scene): FieldProblem[] =>
   languagesOf(textsOfScene(scene)).flatMap((language) => {
     const translated = withTexts(scene, (text) => inLanguage(text, language));
-    const found = meaningProblem(translated) ?? figureProblem(translated);
+    const found = semanticProblem(translated) ?? figureProblem(translated);
     if (found === null) return [];
     const message = t('In the language {language}: {problem}', {
       language,

@@ -7,7 +7,7 @@ import { playScene } from './play-scene.ts';
 import type { Scene, SceneSource, StepSource, TrySource } from './scene-format.ts';
 import { readScene, writeScene } from './scene-reader.ts';
 import { playMoves, tryOf, withMove } from './scene-try.ts';
-import { markedText, sayText } from './scene-words.ts';
+import { markedText, renderSceneText } from './scene-words.ts';
 import { startTry } from './try-player.ts';
 import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
 
@@ -147,7 +147,7 @@ test.each<[Partial<StepSource>, string, RegExp]>([
 
 test('marks are not said, and other brackets stay text', () => {
   const text = '[Entry {{$x}}](entry:{{$x}}) is [new](really).';
-  expect(sayText(text, { $x: 7 })).toBe('Entry 7 is [new](really).');
+  expect(renderSceneText(text, { $x: 7 })).toBe('Entry 7 is [new](really).');
   expect(markedText(text, { $x: 7 })[0]).toEqual({ text: 'Entry 7', ref: 'entry:7' });
 });
 

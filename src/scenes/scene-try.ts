@@ -6,17 +6,18 @@ import { must } from '../base/assert.ts';
 import type { Value } from '../base/expression.ts';
 import type { FigureRun } from '../projections/pictures/figures/kit/run.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import type { HandleValue, Scene, Try } from './scene-format.ts';
+import type { HandleValue, Scene, StepTry } from './scene-format.ts';
 import type { SceneLab } from './step-parts.ts';
 import { boundNames, plainText } from './scene-words.ts';
 
 /** The student set the handle `name` to `value`. */
-export interface Move {
+export interface HandleMove {
   readonly name: string;
   readonly value: HandleValue;
 }
 
-export const tryOf = (scene: Scene, step: number): Try => must(scene.script[step]?.try, 'a try');
+export const tryOf = (scene: Scene, step: number): StepTry =>
+  must(scene.script[step]?.try, 'a try');
 
 /** Returns the number of steps that are played before this step's try. `step` is a zero-based index. */
 export function forkOf(scene: Scene, step: number): number {
@@ -25,7 +26,11 @@ export function forkOf(scene: Scene, step: number): number {
 }
 
 /** A try that continues from its step appends each move. One that replays keeps only handles not at their start values. */
-export function withMove(tried: Try, moves: readonly Move[], move: Move): Move[] {
+export function withMove(
+  tried: StepTry,
+  moves: readonly HandleMove[],
+  move: HandleMove,
+): HandleMove[] {
   if (tried.from === undefined) return [...moves, move];
   return tried.handles.flatMap(({ name, start }) => {
     const value = [...moves, move].findLast((each) => each.name === name)?.value;
@@ -36,8 +41,8 @@ export function withMove(tried: Try, moves: readonly Move[], move: Move): Move[]
 /** Runs the lines for these moves in a lab that is at the fork point. Returns why a line was refused, or null. */
 export async function playMoves(
   lab: SceneLab,
-  tried: Try,
-  moves: readonly Move[],
+  tried: StepTry,
+  moves: readonly HandleMove[],
   bound: Readonly<Record<string, Value>>,
 ): Promise<string | null> {
   const values: Record<string, Value> = { ...bound };
@@ -67,7 +72,7 @@ export async function playMoves(
   return null;
 }
 
-export interface Tried {
+export interface TryResult {
   readonly run: FigureRun;
   readonly hash: string;
   /** The reason that the cluster refused a line, which ends the run. */
@@ -77,7 +82,10 @@ export interface Tried {
 }
 
 /** Prepends the records from before the fork to a try's run. */
-export const withRecordsBefore = (before: readonly JournalRecord[], tried: Tried): Tried => ({
+export const withRecordsBefore = (
+  before: readonly JournalRecord[],
+  tried: TryResult,
+): TryResult => ({
   ...tried,
   run: { ...tried.run, records: [...before, ...tried.run.records] },
 });

@@ -11,7 +11,7 @@ import { vocabularyOf } from '../lab/conditions/vocabulary.ts';
 import { withBraces } from '../lab/console/console.ts';
 import { refereeFunctions } from './referee.ts';
 import { namesRead } from './scene-bindings.ts';
-import type { Scene, Step } from './scene-format.ts';
+import type { Scene, SceneStep } from './scene-format.ts';
 import { quotesNote } from '../lab/syntax/curly-quotes.ts';
 import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
 import { readWords } from '../lab/syntax/line-tokens.ts';
@@ -47,7 +47,7 @@ export class Typos {
     ),
   };
 
-  steps(steps: readonly Step[], path: FieldPath, bound: Bound): void {
+  steps(steps: readonly SceneStep[], path: FieldPath, bound: Bound): void {
     for (const [i, { ask, setup, until, bind, expect, do: lines, try: tried }] of steps.entries()) {
       const at = (...more: FieldPath) => [...path, i, ...more];
       for (const [j, { world }] of (ask?.options ?? []).entries())

@@ -3,13 +3,13 @@
 import type { FieldPath } from '../lab/syntax/field-path.ts';
 import { t } from '../language/translate.ts';
 import { isRaw } from '../tikv/client/request.ts';
-import { operation } from '../projections/topics/cluster/questions.ts';
+import { operation } from '../projections/topics/cluster/selectors.ts';
 import { shown } from '../projections/state/format.ts';
 import type { World } from '../projections/state/world.ts';
 import type { Scene } from './scene-format.ts';
 
 /** One result that `loom check` reports for a scene. */
-export interface Finding {
+export interface SceneFinding {
   readonly ok: boolean;
   readonly says: string;
   /** Marks a finding that is not an error but that the author should act on. */
@@ -19,13 +19,13 @@ export interface Finding {
 }
 
 /** `world` is the state at the end of the scene. Anything that may be intentional is only a note, not an error. */
-export const warningsOf = (scene: Scene, world: World): Finding[] => [
-  ...begunOnly(scene, world).map((says) => ({ ok: true, says })),
+export const warningsOf = (scene: Scene, world: World): SceneFinding[] => [
+  ...waitsOnBegin(scene, world).map((says) => ({ ok: true, says })),
   ...rawReads(world).map((says) => ({ ok: false, says })),
 ];
 
 /** `begin` also has an operation number and ends immediately, so waiting for it is probably a miscount. */
-function begunOnly({ script }: Scene, world: World): string[] {
+function waitsOnBegin({ script }: Scene, world: World): string[] {
   const waits = script.flatMap(({ until }) => [...(until ?? '').matchAll(/\bop\((\d+)\)\.ended/g)]);
   const numbers = new Set(waits.map(([, number]) => Number(number)));
   return [...numbers]

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Value } from '../base/expression.ts';
-import { markedText, sayText } from './scene-words.ts';
+import { markedText, renderSceneText } from './scene-words.ts';
 
 test.each<[Value, string]>([
   [null, 'nothing'],
@@ -10,7 +10,7 @@ test.each<[Value, string]>([
   [2 / 3, '0.667'],
   [['s2', 'ann'], 'S2 and ann'],
 ])('the bound value %j is said as %s', (value, words) => {
-  expect(sayText('{{ $it }}', { $it: value })).toBe(words);
+  expect(renderSceneText('{{ $it }}', { $it: value })).toBe(words);
 });
 
 test('a mark takes a bound value as it is, and other brackets stay text', () => {

@@ -3,18 +3,18 @@
 
 import type { Value } from '../base/expression.ts';
 import { clipped, escapeControls } from '../base/printable.ts';
-import { ownedText, type Text } from '../language/authored.ts';
+import { ownedText, type LocalizedText } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
 import { commas, listed, nodeName } from '../projections/state/format.ts';
 import { yesOrNo } from '../projections/topics/rules/written-words.ts';
 import { parseNodeId } from '../tikv/ids.ts';
-import { WITHHELD_SAY, type Scene, type Step } from './scene-format.ts';
+import { WITHHELD_SAY, type Scene, type SceneStep } from './scene-format.ts';
 
 /** Built-in scenes are translated by their ids. */
 type Owner = Pick<Scene, 'id'>;
 
 /** One of a scene's texts in the reader's language, with its placeholders and marks still in it. */
-export const sceneText = ({ id }: Owner, text: Text): string =>
+export const sceneText = ({ id }: Owner, text: LocalizedText): string =>
   text === WITHHELD_SAY
     ? t('The picture shows what the cluster did. Your teacher has the answer.')
     : ownedText('scene', id, text);
@@ -23,31 +23,31 @@ export const sceneTitle = (scene: Pick<Scene, 'id' | 'title'>): string =>
   sceneText(scene, scene.title);
 
 /** Returns a function that renders a scene's texts in the reader's language, with these bound values. */
-export const sayerOf =
+export const sceneTextRenderer =
   (scene: Owner, bound: Readonly<Record<string, Value>> = {}) =>
-  (text: Text): string =>
-    sayText(sceneText(scene, text), bound);
+  (text: LocalizedText): string =>
+    renderSceneText(sceneText(scene, text), bound);
 
 /** Renders the title and text of a step that was played. */
 export function stepWords(
   scene: Owner,
   { texts, bound }: { readonly texts: StepTexts; readonly bound: Readonly<Record<string, Value>> },
 ): { readonly title: string | null; readonly say: string } {
-  const say = sayerOf(scene, bound);
+  const say = sceneTextRenderer(scene, bound);
   return { title: texts.title === null ? null : say(texts.title), say: say(texts.say) };
 }
 
-export type StepTexts = Pick<Step, 'title' | 'say'>;
+export type StepTexts = Pick<SceneStep, 'title' | 'say'>;
 
-const PLACE = /\{\{\s*(\$[A-Za-z]\w*)\s*\}\}/g;
+const PLACEHOLDER = /\{\{\s*(\$[A-Za-z]\w*)\s*\}\}/g;
 
 /** The names that a text uses. */
 export const boundNames = (text: string): string[] =>
-  [...text.matchAll(PLACE)].map(([, name = '']) => name);
+  [...text.matchAll(PLACEHOLDER)].map(([, name = '']) => name);
 
 /** Returns the text's placeholder syntax error, or null. */
 export function textProblem(text: string): string | null {
-  const rest = text.replace(PLACE, '');
+  const rest = text.replace(PLACEHOLDER, '');
   return rest.includes('{{') || rest.includes('}}')
     ? t("Put one bound name between '{{' and '}}', such as '{{$term}}'.")
     : null;
@@ -61,13 +61,13 @@ const MARK =
   /\[([^[\]]+)\]\((pd\d?|(?:store|timer|log|client|region|link|entry|message|key|lock|txn|term|mark):[^()\s]+)\)/;
 
 /** A span of text, with the reference of the picture entity that it is styled to match, if any. */
-export interface Stretch {
+export interface SceneTextSpan {
   readonly text: string;
   readonly ref: string | null;
 }
 
 /** Splits an unrendered text into plain and marked spans. */
-export function stretchesOf(text: string): Stretch[] {
+export function textSpansOf(text: string): SceneTextSpan[] {
   const pieces = text.split(MARK);
   return pieces.flatMap((piece, i) =>
     i % 3 === 2 || piece === ''
@@ -77,40 +77,40 @@ export function stretchesOf(text: string): Stretch[] {
 }
 
 /** Splits a text into spans and fills in its bound values. */
-export const markedText = (text: string, bound: Readonly<Record<string, Value>>): Stretch[] =>
-  stretchesOf(text).map(({ text: words, ref }) => ({
+export const markedText = (text: string, bound: Readonly<Record<string, Value>>): SceneTextSpan[] =>
+  textSpansOf(text).map(({ text: words, ref }) => ({
     text: withValues(words, bound),
     ref: ref && plainText(ref, bound),
   }));
 
 /** Renders a text without its marks. */
-export const sayText = (text: string, bound: Readonly<Record<string, Value>>): string =>
+export const renderSceneText = (text: string, bound: Readonly<Record<string, Value>>): string =>
   markedText(text, bound)
-    .map((stretch) => stretch.text)
+    .map((span) => span.text)
     .join('');
 
 /** Nodes and numbers are written as on the screen. */
 const withValues = (text: string, bound: Readonly<Record<string, Value>>): string =>
-  text.replace(PLACE, (_, name: string) => {
-    const words = spoken(bound[name] ?? null);
+  text.replace(PLACEHOLDER, (_, name: string) => {
+    const words = formatValue(bound[name] ?? null);
     return clipped(words, LONGEST);
   });
 
 /** Fills in bound values without formatting them, for use in references and console lines. */
 export const plainText = (text: string, bound: Readonly<Record<string, Value>>): string =>
-  text.replace(PLACE, (_, name: string) => {
+  text.replace(PLACEHOLDER, (_, name: string) => {
     const value = bound[name] ?? null;
     return typeof value === 'string' || typeof value === 'number' ? `${value}` : '';
   });
 
-function spoken(value: Value): string {
+function formatValue(value: Value): string {
   if (value === null) return t('nothing');
   if (typeof value === 'string')
     return parseNodeId(value) === null ? escapeControls(value) : nodeName(value);
   if (typeof value === 'number')
     return Number.isSafeInteger(value) ? shortOf(value) : `${Math.round(value * 1000) / 1000}`;
   if (typeof value === 'boolean') return yesOrNo(value);
-  if (Array.isArray(value)) return listed(value.map(spoken));
+  if (Array.isArray(value)) return listed(value.map(formatValue));
   return t('an object');
 }
 

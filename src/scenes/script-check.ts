@@ -8,7 +8,7 @@ import { JournalTail } from '../lab/conditions/journal-tail.ts';
 import { vocabularyOf } from '../lab/conditions/vocabulary.ts';
 import { atCharacter } from '../lab/syntax/field-path.ts';
 import { durationOf } from '../lab/syntax/read-duration.ts';
-import { mainText, type Text } from '../language/authored.ts';
+import { mainText, type LocalizedText } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
 import { newWorld } from '../projections/state/world.ts';
 import { LONGEST_WAIT } from './scene-format.ts';
@@ -16,14 +16,14 @@ import { boundNames, textProblem } from './scene-words.ts';
 import { readAhead } from './read-ahead.ts';
 
 /** The store or client that a line adds to the cluster. */
-export const joining = (line: string): string[] => {
+export const nodesJoinedBy = (line: string): string[] => {
   const name = /^\s*join\s+([sc][1-9]\d{0,3})\b/i.exec(line)?.[1];
   return name === undefined ? [] : [name.toLowerCase()];
 };
 
 const WAITS: readonly string[] = ['wait', 'until', 'settle', 'step'];
 
-export class Check {
+export class ScriptChecker {
   readonly nodes: readonly string[];
   readonly #names: Record<string, () => Value>;
   readonly vocabulary: Vocabulary;
@@ -44,8 +44,8 @@ export class Check {
   }
 
   /** Returns a copy, for steps whose bindings must stay local. */
-  apart(): Check {
-    const other = new Check(this.nodes, this.vocabulary.functions);
+  apart(): ScriptChecker {
+    const other = new ScriptChecker(this.nodes, this.vocabulary.functions);
     for (const name of Object.keys(this.#names)) other.bind(name);
     return other;
   }
@@ -83,16 +83,16 @@ export class Check {
   }
 
   /** Checks the `{{$name}}` placeholders in a text's main language. `translationProblems` checks the other languages. */
-  text(written: Text): string | null {
+  text(written: LocalizedText): string | null {
     const text = mainText(written);
     const problem = textProblem(text);
     if (problem !== null) return problem;
-    const stranger = boundNames(text).find((name) => !Object.hasOwn(this.#names, name));
-    return stranger === undefined
+    const unbound = boundNames(text).find((name) => !Object.hasOwn(this.#names, name));
+    return unbound === undefined
       ? null
       : t(
           "{name} has no value yet. Bind it in this step or an earlier one: bind: '{' {name}: … '}'",
-          { name: stranger },
+          { name: unbound },
         );
   }
 }

@@ -2,7 +2,7 @@
 // @ci
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { Lab } from '../lab/lab.ts';
+import type { ClusterLab } from '../lab/lab.ts';
 import { recordingOfScript } from './script-recording.ts';
 import { labOfRecording } from '../testing/harness/drivers/lab-of.ts';
 
@@ -34,7 +34,7 @@ test.each([
 
 test('edition 2 deletes a merge source that the survivor holds in full, and the newest keeps it', async () => {
   const HASH = 'c42ab45dbb7b11bd';
-  const reads = (lab: Lab) => [4, 5, 6].map((op) => lab.evaluate(`op(${op}).value`));
+  const reads = (lab: ClusterLab) => [4, 5, 6].map((op) => lab.evaluate(`op(${op}).value`));
   const deleted = "seen('raftstore/peer-destroyed', e => e.node == 's2' && e.region == 1001)";
   const script = released('deleted-source.loom');
 

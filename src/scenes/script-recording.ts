@@ -1,6 +1,6 @@
 // Runs a script to its end and returns its recording, so that the page can open a script as `loom run` does.
 
-import { startInMemory } from '../lab/in-memory.ts';
+import { startInMemory } from '../lab/in-memory/in-memory.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { orderAdvice, stopRemedies } from '../lab/script-runs/script-advice.ts';
 import { runLines, type RanLine } from '../lab/script-runs/script-run.ts';

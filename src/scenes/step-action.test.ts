@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { deedMatcher } from './deed-matcher.ts';
+import { commandMatcher } from './command-matcher.ts';
 import { examineDraft } from './draft-mistakes.ts';
 import { forStudents } from './for-students.ts';
 import { handoutOf } from './handout.ts';
 import { playScene } from './play-scene.ts';
 import type { Scene } from './scene-format.ts';
-import { readSceneText, writeSceneText } from './scene-text.ts';
+import { readSceneText, writeSceneText } from './scene-yaml.ts';
 
 const textOf = (second: string, first = ''): string => `format: loom/1
 id: hands
@@ -69,14 +69,14 @@ test('a copy for students keeps the action, and a handout says it', async () => 
   });
 });
 
-test('a deed is recognized in any spelling, and a line that only steers is none', async () => {
+test('a command is recognized in any spelling, and a line that only steers is none', async () => {
   const lines = `['kill {$old}', 'partition s1|s2,s3', put ann 1, set-timer s2 1s]`;
   const scene = sceneIn(textOf(`action: Go, do: ${lines}`));
   const { lab } = await playScene(scene, { steps: 1 });
-  const isDeed = await deedMatcher(scene.script[1]!, lab.world, lab);
-  expect(await isDeed({ type: 'kill', node: 's1' })).toBe(true);
+  const isCommand = await commandMatcher(scene.script[1]!, lab.world, lab);
+  expect(await isCommand({ type: 'kill', node: 's1' })).toBe(true);
   for (const line of ['kill S1', "kill {leader('r1')}", 'partition s3,s2|s1', 'c1: put ann 1'])
-    expect(await isDeed(line), line).toBe(true);
+    expect(await isCommand(line), line).toBe(true);
   for (const line of ['kill s2', 'put ann 2', 'set-timer s2 1s', 'help', 'kill {', 'kill {$no}'])
-    expect(await isDeed(line), line).toBe(false);
+    expect(await isCommand(line), line).toBe(false);
 });

@@ -1,12 +1,12 @@
 // The engine evaluates a rule many times in a run. This file finds the evaluation (decision) that a lesson step
 // explains.
 
-import type { Asked } from '../projections/topics/journal/search.ts';
+import type { Query } from '../projections/topics/journal/search.ts';
 import type { Decision } from '../projections/topics/rules/decision.ts';
-import { decisionsIn, ruleAlone } from '../projections/topics/rules/decisions.ts';
+import { decisionsIn, ruleStatus } from '../projections/topics/rules/decisions.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { ruleLinkOf, rulesSwitchedBy } from './rule-link.ts';
-import type { Ask, OtherWorld, RuleLink } from './scene-format.ts';
+import type { SceneQuestion, AlternativeRun, RuleLink } from './scene-format.ts';
 import type { StepDone } from './scene-run.ts';
 
 /** The ids of the rules that these console lines switch off. */
@@ -21,7 +21,10 @@ export const rulesSwitchedIn = (lines: readonly string[]): string[] =>
  * rule that the script switches off, or null if there is none. If the question refers to the same rule, the expected
  * outcome (`holds`) is inverted, because the rule decides the other way in that script.
  */
-export function worldLinkOf(ask: Ask, { script }: OtherWorld): RuleLink | null {
+export function alternativeRuleLink(
+  ask: SceneQuestion,
+  { script }: AlternativeRun,
+): RuleLink | null {
   const rules = rulesSwitchedIn(script.flatMap((step) => step.do));
   const link = ruleLinkOf(ask);
   if (link !== null && rules.includes(link.rule))
@@ -40,14 +43,14 @@ interface Candidate {
  * evaluations in that step differ in outcome or subject, it is unclear which one the lesson means. The rule is then
  * returned without any values, because values from the wrong evaluation would mislead.
  */
-export function stepDecision(asked: Asked, link: RuleLink, steps: readonly StepDone[]): Decision {
+export function stepDecision(query: Query, link: RuleLink, steps: readonly StepDone[]): Decision {
   const index = steps.findLastIndex(({ id }) => id === (link.step ?? id));
   const highlights = (steps.at(-1)?.highlight ?? []).map(asSubject);
   const isHighlighted = (subject: string): boolean => highlights.includes(subject);
   const isUnrelated = (subject: string): boolean =>
     !isHighlighted(subject) && highlights.some((each) => kindOf(each) === kindOf(subject));
-  const candidates = recordsBetween(asked, steps[index - 1]?.at ?? 0, steps[index]?.at ?? 0)
-    .flatMap((record) => candidatesIn(asked, record, link))
+  const candidates = recordsBetween(query, steps[index - 1]?.at ?? 0, steps[index]?.at ?? 0)
+    .flatMap((record) => candidatesIn(query, record, link))
     .filter(({ subjects }) => !subjects.some(isUnrelated));
   const cases = candidates.map(({ decision, subjects }) =>
     [
@@ -58,7 +61,7 @@ export function stepDecision(asked: Asked, link: RuleLink, steps: readonly StepD
   const last = candidates.at(-1);
   return last !== undefined && new Set(cases).size === 1
     ? last.decision
-    : ruleAlone(asked, link.rule);
+    : ruleStatus(query, link.rule);
 }
 
 /**
@@ -73,9 +76,9 @@ const asSubject = (highlight: string): string =>
 
 const kindOf = (subject: string): string => subject.slice(0, subject.indexOf(':'));
 
-function candidatesIn(asked: Asked, record: JournalRecord, link: RuleLink): Candidate[] {
+function candidatesIn(query: Query, record: JournalRecord, link: RuleLink): Candidate[] {
   const { event } = record;
-  return decisionsIn(asked, record)
+  return decisionsIn(query, record)
     .filter(({ rule, holds }) => rule === link.rule && holds === (link.holds ?? holds))
     .map((decision) => {
       const { key = 'key' in event ? event.key : null, index } = decision.values ?? {};
@@ -91,7 +94,7 @@ function candidatesIn(asked: Asked, record: JournalRecord, link: RuleLink): Cand
 }
 
 /** Returns the records between `from` and `to`, which are the end times of two steps in milliseconds. */
-function recordsBetween({ world, records }: Asked, from: number, to: number): JournalRecord[] {
+function recordsBetween({ world, records }: Query, from: number, to: number): JournalRecord[] {
   const found: JournalRecord[] = [];
   for (let n = records.wholeFrom; n < world.records; n++) {
     const record = records.numbered(n);

@@ -10,18 +10,18 @@ import type { Micros } from '../tikv/ids.ts';
 
 /** The lab operations that a scene needs. */
 export interface SceneLab {
-  run(line: string): MaybeLater<RunAnswer>;
-  runSetup(line: string, isOpening: boolean): MaybeLater<RunAnswer>;
-  until(expression: string, options: { readonly within: string }): MaybeLater<UntilAnswer>;
+  run(line: string): MaybePromise<RunAnswer>;
+  runSetup(line: string, isOpening: boolean): MaybePromise<RunAnswer>;
+  until(expression: string, options: { readonly within: string }): MaybePromise<UntilAnswer>;
   /** Advances virtual time by `micros`. */
-  pass(micros: Micros): MaybeLater<void>;
-  evaluate(expression: string): MaybeLater<Evaluation>;
-  bind(name: string, value: Value): MaybeLater<void>;
+  pass(micros: Micros): MaybePromise<void>;
+  evaluate(expression: string): MaybePromise<Evaluation>;
+  bind(name: string, value: Value): MaybePromise<void>;
   /** Milliseconds of virtual time. */
-  now(): MaybeLater<number>;
+  now(): MaybePromise<number>;
 }
 
-type MaybeLater<T> = T | Promise<T>;
+type MaybePromise<T> = T | Promise<T>;
 
 export interface StepProblem {
   /** The field of the step, such as `do[1]`, `until` or `bind.$term`. */

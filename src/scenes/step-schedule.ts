@@ -10,7 +10,7 @@ export const notationOf = ({ text }: Pick<StepSchedule, 'text'>): string =>
   exampleNamed(text)?.text ?? text;
 
 export const planOfStep = (
-  asked: Pick<StepSchedule, 'text' | 'mode'>,
+  schedule: Pick<StepSchedule, 'text' | 'mode'>,
   edition: number,
 ): Read<{ readonly plan: RunPlan }> =>
-  planFrom({ ok: true, text: notationOf(asked), mode: asked.mode, edition });
+  planFrom({ ok: true, text: notationOf(schedule), mode: schedule.mode, edition });

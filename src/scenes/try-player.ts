@@ -1,20 +1,22 @@
 // Plays the handle moves of a step's `try` exercise on separate in-memory clusters. The scene is played up to the fork
 // only once, and each try continues from a checkpoint there.
 
-import { forkPoint } from '../lab/fork.ts';
-import type { Lab } from '../lab/lab.ts';
+import { forkPoint } from '../lab/in-memory/fork.ts';
+import type { ClusterLab } from '../lab/lab.ts';
 import { isDrawnFrom } from '../projections/pictures/figures/kit/run.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { mustBeDone, playScene } from './play-scene.ts';
 import type { Scene } from './scene-format.ts';
-import { forkOf, playMoves, tryOf, type Move, type Tried } from './scene-try.ts';
+import { forkOf, playMoves, tryOf, type HandleMove, type TryResult } from './scene-try.ts';
 
 export interface TryPlayer {
   /** The records up to the fork, which all tries share. */
   readonly before: readonly JournalRecord[];
   /** The returned run contains only the records since the fork. */
-  play(moves: readonly Move[]): Promise<{ readonly lab: Lab; readonly tried: Tried }>;
+  play(
+    moves: readonly HandleMove[],
+  ): Promise<{ readonly lab: ClusterLab; readonly tried: TryResult }>;
 }
 
 /** Runs include only the records that `keeps` accepts. */

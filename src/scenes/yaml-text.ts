@@ -2,7 +2,7 @@
 // errors with a line number and a suggested fix.
 
 import { isNode, LineCounter, parseDocument, type Document, type YAMLError } from 'yaml';
-import { plainLines } from '../lab/files/decode.ts';
+import { normalizeLines } from '../lab/files/decode.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { CURLY, straightened } from '../lab/syntax/curly-quotes.ts';
 import type { FieldPath } from '../lab/syntax/field-path.ts';
@@ -11,14 +11,14 @@ import { cutsIn } from './cut-text.ts';
 
 export type YamlRead<T> = Read<T> & {
   /** The line and the bare message, if the error has a position. */
-  readonly mistake?: Mistake;
+  readonly mistake?: YamlLineProblem;
   /** Warnings about values that YAML truncated. The result is still usable. */
-  readonly cuts?: readonly Mistake[];
+  readonly cuts?: readonly YamlLineProblem[];
   /** Whether the error is in the YAML syntax rather than the content. */
   readonly isSyntax?: boolean;
 };
 
-export interface Mistake {
+export interface YamlLineProblem {
   readonly line: number;
   readonly message: string;
 }
@@ -56,7 +56,7 @@ export function readYaml<T>(
     return refuseAt(lines.linePos(cut?.at ?? place), cut?.message ?? found.reason);
   };
   try {
-    return readRepaired(plainLines(saved), readDocument);
+    return readRepaired(normalizeLines(saved), readDocument);
   } catch (error) {
     if (!(error instanceof RangeError || error instanceof ReferenceError)) throw error;
     return tooDeep;

@@ -1,7 +1,7 @@
 // The examples as they open, and a few runs that random schedules rarely reach.
 
 import { expect, test } from 'vitest';
-import { versionsOfKey } from '../projections/topics/transactions/key-home.ts';
+import { versionsOfKey } from '../projections/topics/transactions/key-lookup.ts';
 import type { Mode } from '../sim/mark.ts';
 import { planOf, scheduleOf } from '../testing/harness/drivers/schedules.ts';
 import { checkRun } from '../testing/harness/oracles/schedule-oracle.ts';

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { below, newRng, pick } from '../base/rng.ts';
-import type { Lab } from '../lab/lab.ts';
+import type { ClusterLab } from '../lab/lab.ts';
 import { columnOf } from '../projections/explanations/actions/step-column.ts';
 import type { World } from '../projections/state/world.ts';
 import { isReading } from '../projections/topics/attempts/steps.ts';
@@ -12,17 +12,20 @@ import { MODES, type Mode } from '../sim/mark.ts';
 import { byHand } from '../testing/harness/drivers/by-hand.ts';
 import { labOf, runAll } from '../testing/harness/drivers/lab-of.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
-import { hasCrashedCommit, scheduleFromTable, type TakenSchedule } from './from-table.ts';
+import { hasCrashedCommit, scheduleFromTable, type ExtractedSchedule } from './from-table.ts';
 import { readSchedule } from './notation/read-schedule.ts';
 import { playToEnd } from './runs/outcome.ts';
 
-function taken({ world }: Lab): TakenSchedule {
+function taken({ world }: ClusterLab): ExtractedSchedule {
   const read = scheduleFromTable(world);
   if (!read.ok) throw new Error(read.reason);
   return read;
 }
 
-async function played({ text, mode }: Pick<TakenSchedule, 'text' | 'mode'>): Promise<Lab> {
+async function played({
+  text,
+  mode,
+}: Pick<ExtractedSchedule, 'text' | 'mode'>): Promise<ClusterLab> {
   const read = readSchedule(text, { isPrinted: true });
   if (!read.ok) throw new Error(read.reason);
   return (await playToEnd({ schedule: read.schedule, mode, edition: NEWEST_EDITION })).player.lab;
@@ -115,8 +118,8 @@ test('the note says what changed, and a refusal what to do', async () => {
 const resultOf = (world: World, keys: readonly string[]) => ({
   units: unitsOf(world)
     .filter(({ isSetup, name }) => !isSetup && name !== '')
-    .map(({ fate, attempts }) => ({
-      fate,
+    .map(({ status, attempts }) => ({
+      status,
       reads: attempts.flatMap(({ steps }) => steps.filter(isReading).map(({ values }) => values)),
     })),
   end: keys.map((key) => valueAt(world, key, Infinity)),

@@ -3,12 +3,12 @@
 import { isInRange, type Bytes } from '../base/bytes.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { paragraph, t } from '../language/translate.ts';
-import { CHANGE } from '../projections/explanations/actions/offer.ts';
+import { RELATIVE_VALUE } from '../projections/explanations/actions/offer.ts';
 import { listed, shown } from '../projections/state/format.ts';
 import type { World } from '../projections/state/world.ts';
-import type { Step } from '../projections/topics/attempts/attempt.ts';
+import type { TxnStep } from '../projections/topics/attempts/attempt.ts';
 import { isReading } from '../projections/topics/attempts/steps.ts';
-import { newestOverlap, unitsOf, type Unit } from '../projections/topics/attempts/units.ts';
+import { newestOverlap, unitsOf, type WorkUnit } from '../projections/topics/attempts/units.ts';
 import { valueAt } from '../projections/topics/attempts/verdict.ts';
 import type { Mode } from '../sim/mark.ts';
 import type { MoveRequest } from '../tikv/client/request.ts';
@@ -26,7 +26,7 @@ import {
 } from './notation/schedule.ts';
 import { computeValue, COUNT, literalOf } from './notation/step-values.ts';
 
-export interface TakenSchedule {
+export interface ExtractedSchedule {
   readonly text: string;
   readonly mode: Mode;
   /** Explains which transaction got which number, and what the schedule could not preserve. */
@@ -36,29 +36,29 @@ export interface TakenSchedule {
 }
 
 /** `n` is the journal record at which the step was issued. */
-type Placed = ScheduleStep & { readonly n: number };
+type TimedStep = ScheduleStep & { readonly n: number };
 
-const stepsOf = ({ attempts }: Unit): Step[] => attempts.flatMap(({ steps }) => steps);
+const stepsOf = ({ attempts }: WorkUnit): TxnStep[] => attempts.flatMap(({ steps }) => steps);
 
 /** Standalone and historical reads are excluded. */
-const candidatesOf = (world: World): Unit[] =>
+const candidatesOf = (world: World): WorkUnit[] =>
   unitsOf(world).filter(
     (unit) => !unit.isSetup && newestOverlap([unit]).length > 0 && stepsOf(unit).length > 0,
   );
 
 /** A transfer that starts over is still one program, so only its first attempt counts. */
-function newestOf(all: readonly Unit[]): Unit[] {
+function newestOf(all: readonly WorkUnit[]): WorkUnit[] {
   const ops = all.map((unit) => stepsOf(unit)[0]?.op);
   const firsts = all.filter((_, place) => ops.indexOf(ops[place]) === place);
   const overlap = newestOverlap(firsts);
   return overlap.length > 1 ? overlap : firsts.slice(-2);
 }
 
-const diedInCommit = ({ attempts }: Unit): boolean =>
+const diedInCommit = ({ attempts }: WorkUnit): boolean =>
   attempts.some(({ end, steps }) => end === 'died' && steps.at(-1)?.does === 'commit');
 
 /** One more transaction may have run since the crash, because a reader has to clean up after it. */
-function aroundCrash(all: readonly Unit[]): Unit[] {
+function aroundCrash(all: readonly WorkUnit[]): WorkUnit[] {
   return [all, all.slice(0, -1)].map(newestOf).find((units) => units.some(diedInCommit)) ?? [];
 }
 
@@ -69,7 +69,7 @@ export const hasCrashedCommit = (world: World): boolean =>
 export function scheduleFromTable(
   world: World,
   { crashes }: { readonly crashes?: true } = {},
-): Read<TakenSchedule> {
+): Read<ExtractedSchedule> {
   const units = (crashes ? aroundCrash : newestOf)(candidatesOf(world));
   const mode = units.at(-1)?.mode;
   if (mode === undefined)
@@ -113,7 +113,12 @@ export function scheduleFromTable(
   return { ok: true, text, mode, note, died: units.findLastIndex(diedInCommit) + 1 || null };
 }
 
-function programOf(world: World, unit: Unit, txn: number, all: readonly Unit[]): Placed[] {
+function programOf(
+  world: World,
+  unit: WorkUnit,
+  txn: number,
+  all: readonly WorkUnit[],
+): TimedStep[] {
   const steps = stepsOf(unit);
   const ending = steps.find(({ does }) => does === 'commit' || does === 'rollback');
   // An open or crashed transaction has no final step, so its end is placed after the steps that were issued.
@@ -143,7 +148,7 @@ interface Base {
   readonly added: number;
 }
 
-function statementsOf(step: Step, txn: number, bases: Map<Bytes, Base>): Placed[] {
+function statementsOf(step: TxnStep, txn: number, bases: Map<Bytes, Base>): TimedStep[] {
   const { n, does, keys, range, values } = step;
   if (range !== undefined && values !== null)
     for (const key of bases.keys()) if (isInRange(key, range)) bases.delete(key);
@@ -159,13 +164,13 @@ function statementsOf(step: Step, txn: number, bases: Map<Bytes, Base>): Placed[
 
 /** A write whose lock was refused never sent its value, so the schedule chooses one. */
 function valueOf(
-  { value, expression = '' }: Step,
+  { value, expression = '' }: TxnStep,
   key: Bytes,
   bases: Map<Bytes, Base>,
 ): string | undefined {
   const base = bases.get(key);
   bases.delete(key);
-  if (base !== undefined && CHANGE.test(expression))
+  if (base !== undefined && RELATIVE_VALUE.test(expression))
     // The table adds to the transaction's own last write, and a schedule's run to its last read. Such a run may also note
     // a computed `-5` that adds nothing, so only a sum that gives the written value counts.
     for (const added of [base.added + Number(expression), Number(expression)]) {
@@ -187,20 +192,20 @@ function sumOf(key: Bytes, { read, added }: Base): string | null {
 
 /** A transfer's steps are derived from its request, even those it has not reached yet. */
 function transferOf(
-  unit: Unit,
+  unit: WorkUnit,
   { from, to, amount }: MoveRequest,
   txn: number,
   endN: number,
-): Placed[] {
+): TimedStep[] {
   const steps = stepsOf(unit);
   const does = unit.mode === 'pessimistic' ? 'lock' : 'read';
   const n = steps.find((step) => step.does === 'write')?.n ?? endN;
-  const write = (key: Bytes, added: number): Placed => {
+  const write = (key: Bytes, added: number): TimedStep => {
     const written = steps.find((step) => step.does === 'write' && step.keys.includes(key))?.value;
     const value = sumOf(key, { read: '0', added }) ?? written;
     return { n, txn, does: 'write', key, ...(value && { value }) };
   };
-  const reads = [from, to].map((key): Placed => ({ n: unit.n, txn, does, key }));
+  const reads = [from, to].map((key): TimedStep => ({ n: unit.n, txn, does, key }));
   const lacksMoney = steps.some(({ failure }) => failure?.why.type === 'not-enough-money');
   return lacksMoney ? reads : [...reads, write(from, -amount), write(to, amount)];
 }

@@ -3,7 +3,12 @@
 import type { Pool } from '../base/thread-pool.ts';
 import { drawFrames, drawRun, recordSchedule } from './pictures/run-picture.ts';
 import { drawTurns } from './pictures/turn-picture.ts';
-import { findCrashPoints, playCrash, type Crash, type CrashResult } from './runs/crashes.ts';
+import {
+  findCrashPoints,
+  playCrash,
+  type ScheduleCrash,
+  type CrashResult,
+} from './runs/crashes.ts';
 import { playOrders, playSerialOrders } from './runs/play-orders.ts';
 import type { RunPlan } from './runs/prepared-cluster.ts';
 
@@ -15,8 +20,10 @@ export const SCHEDULE_JOBS = {
   orders: playOrders,
   serialOrders: playSerialOrders,
   crashPoints: findCrashPoints,
-  crash: async (job: { readonly plan: RunPlan; readonly crash: Crash }): Promise<CrashResult> =>
-    (await playCrash(job.plan, job.crash)).result,
+  crash: async (job: {
+    readonly plan: RunPlan;
+    readonly crash: ScheduleCrash;
+  }): Promise<CrashResult> => (await playCrash(job.plan, job.crash)).result,
 };
 
 export type ScheduleThreads = Pool<typeof SCHEDULE_JOBS>;

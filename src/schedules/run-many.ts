@@ -2,7 +2,7 @@
 // quickly without restarting them, and a job for the picture never waits long.
 
 import type { ScheduleThreads } from './jobs.ts';
-import { victimsOf, type CrashPoint, type CrashResult, type Victim } from './runs/crashes.ts';
+import { victimsOf, type CrashPoint, type CrashResult, type CrashVictim } from './runs/crashes.ts';
 import type { OrderResult } from './runs/play-orders.ts';
 import type { RunPlan } from './runs/prepared-cluster.ts';
 
@@ -59,7 +59,7 @@ export function runEveryOrder(
 export interface CrashGrid {
   readonly txn: number;
   readonly points: readonly CrashPoint[];
-  readonly victims: readonly Victim[];
+  readonly victims: readonly CrashVictim[];
   readonly squares: readonly (readonly (CrashResult | undefined)[])[];
 }
 

@@ -15,7 +15,7 @@ import { inOrder, listOrders } from './notation/orders.ts';
 import { printSchedule } from './notation/print-schedule.ts';
 import { busiestWriter } from './notation/schedule.ts';
 import { crashWords } from './pictures/grid-words.ts';
-import { drawRun, recordSchedule, type RunAsk } from './pictures/run-picture.ts';
+import { drawRun, recordSchedule, type RunPictureArgs } from './pictures/run-picture.ts';
 import { runEveryCrash, runEveryOrder } from './run-many.ts';
 import { findCrashPoints, playCrash, victimsOf } from './runs/crashes.ts';
 import type { OrderResult } from './runs/play-orders.ts';
@@ -26,7 +26,7 @@ const SQUARES = sampled(6, Infinity);
 const TIMEOUT = 60_000 + COUNT * sampled(3000, 15_000);
 const TRANSFER = 'ann=100 bob=100 r1(ann) r1(bob) w1(ann=ann-30) w1(bob=bob+30) c1';
 
-async function expectReplay(ask: RunAsk): Promise<void> {
+async function expectReplay(ask: RunPictureArgs): Promise<void> {
   const text = await recordSchedule(ask);
   expect((await labOfRecording(text)).hash()).toBe(JSON.parse(text).hash);
 }

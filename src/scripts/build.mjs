@@ -1,7 +1,7 @@
 // `npm run build`: builds the production page in dist/, but only if its sources have changed.
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { ensureInstalled, ensureNode, root, runTool } from './house.mjs';
+import { ensureInstalled, ensureNode, root, runTool } from './project.mjs';
 import { buildIfStale } from './sources.mjs';
 
 /** Builds dist/ if a source has changed, and returns whether it is up to date now. */

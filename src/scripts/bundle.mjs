@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import './closed-pipe.mjs';
-import { cache, ensureInstalled, ensureNode, root, run } from './house.mjs';
+import { cache, ensureInstalled, ensureNode, root, run } from './project.mjs';
 import { buildIfStale } from './sources.mjs';
 
 /** Renames only local variables. Function names, class names and line breaks are kept for readable stack traces. */

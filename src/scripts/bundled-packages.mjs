@@ -2,7 +2,7 @@
 // `sbom.cdx.json` for audit tools, which would not find a bundled package in package.json.
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { root } from './house.mjs';
+import { root } from './project.mjs';
 import { licenseNotices } from './licenses.mjs';
 
 /** @typedef {{ name: string, version: string, license: string, folder: string }} Package */

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { billOfMaterials, packagesOf } from './bundled-packages.mjs';
-import { root } from './house.mjs';
+import { root } from './project.mjs';
 import { licenseNotices } from './licenses.mjs';
 
 const packages = packagesOf(

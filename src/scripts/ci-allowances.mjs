@@ -25,7 +25,7 @@ const isIn = (row, group) => `${partOf(row)}/`.startsWith(`${group}/`);
  * Returns the rows of a part that has run. Its tests ran side by side, so each gets its share of the part's time.
  * @param {string} part @param {Cost} cost @param {import('./slowest-files.mjs').TestTime[]} times @returns {Costs}
  */
-export function rowsOf(part, cost, times) {
+export function costRowsOf(part, cost, times) {
   if (!ITEMIZED.has(part)) return { [part]: cost };
   const share = cost[1] / total(times.map(({ seconds }) => seconds));
   return Object.fromEntries(

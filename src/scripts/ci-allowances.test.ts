@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { checkAllowances, remeasured, rowsOf, type Costs } from './ci-allowances.mjs';
-import { readJson, root } from './house.mjs';
+import { checkAllowances, remeasured, costRowsOf, type Costs } from './ci-allowances.mjs';
+import { readJson, root } from './project.mjs';
 
 const TABLE: Costs = {
   quick: [100, 50],
@@ -45,7 +45,7 @@ test('tests that ran side by side share their part’s time', () => {
     { file: 'a.spec.ts', title: 'opens', tests: 1, seconds: 30 },
     { file: 'a.spec.ts', title: 'closes', tests: 1, seconds: 10 },
   ];
-  expect(rowsOf('slow/pages', [2, 20], times)).toEqual({
+  expect(costRowsOf('slow/pages', [2, 20], times)).toEqual({
     'slow/pages: a.spec.ts › opens': [1, 15],
     'slow/pages: a.spec.ts › closes': [1, 5],
   });

@@ -1,7 +1,7 @@
 // Installs the tools that a part of `.ci/run` needs, and checks for its external files. Exit code 77 means that the part
 // should be skipped, and the last line of output gives the reason.
 import { existsSync } from 'node:fs';
-import { ensureInstalled } from './house.mjs';
+import { ensureInstalled } from './project.mjs';
 import { ensureTool, TOOLS } from './system-tools.mjs';
 
 const [file = '-', tools = '-'] = process.argv.slice(2);

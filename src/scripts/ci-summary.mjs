@@ -2,8 +2,8 @@
 // The arguments are the run's results folder, and `check`, `measure` or `none` for the allowances.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { checkAllowances, remeasured, rowsOf } from './ci-allowances.mjs';
-import { readJson, root } from './house.mjs';
+import { checkAllowances, remeasured, costRowsOf } from './ci-allowances.mjs';
+import { readJson, root } from './project.mjs';
 import { hasRun, parseTally, printTally, sum, timeRow, withStatus } from './tally.mjs';
 import { slowestRows } from './slowest-files.mjs';
 
@@ -52,7 +52,7 @@ function reportAllowances() {
   // A part that failed may have ended early or waited for a timeout, so its time says nothing about its cost.
   for (const { name, seconds, times, tally } of parts)
     if (hasRun(tally) && tally.failed === 0)
-      Object.assign(ran, rowsOf(name, [tally.passed, seconds], times));
+      Object.assign(ran, costRowsOf(name, [tally.passed, seconds], times));
   if (mode === 'measure') {
     const rows = Object.entries(remeasured(ran, readJson(COSTS))).map(
       ([row, cost]) => `  ${JSON.stringify(row)}: [${cost.join(', ')}]`,

@@ -1,7 +1,7 @@
 // Finds the slow tests that have opted in to the default run of `.ci/run`. (testing.md#what-runs-for-each-change)
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from './house.mjs';
+import { root } from './project.mjs';
 import { filesUnder } from './listing.mjs';
 
 /**

@@ -1,6 +1,6 @@
 // Installs Debian packages, without their recommended extras.
 import { existsSync, readFileSync } from 'node:fs';
-import { quietly, run } from './house.mjs';
+import { quietly, run } from './project.mjs';
 
 const RELEASE = '/etc/os-release';
 

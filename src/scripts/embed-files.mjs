@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { brotliCompress } from 'node:zlib';
 import { isDrawing, stylesFor, withImports, withoutFirstScreen } from './first-screen.mjs';
-import { root } from './house.mjs';
+import { root } from './project.mjs';
 import { isForEmbeds } from './page-parts.mjs';
 
 /** @param {string} build the build's id @returns {import('vite').Plugin} */

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { atRule, parse } from 'postcss';
 import { runnerImport } from 'vite';
-import { root } from './house.mjs';
+import { root } from './project.mjs';
 import { readCatalog } from './languages.mjs';
 import { languageCodes } from './translation-files.mjs';
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { normalizePath, runnerImport } from 'vite';
-import { root } from './house.mjs';
+import { root } from './project.mjs';
 import { languageCodes, readTranslations, translationsPath } from './translation-files.mjs';
 import { namesIn } from './listing.mjs';
 

@@ -2,7 +2,7 @@
 // Loom carries this one file, so it refers to no other.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from './house.mjs';
+import { root } from './project.mjs';
 
 /** @typedef {import('./bundled-packages.mjs').Package} Package */
 

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { cache, root } from './house.mjs';
+import { cache, root } from './project.mjs';
 import { checkMessages } from './message-check.mjs';
 import { filesUnder } from './listing.mjs';
 import { factComments } from './rule-code.mjs';

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'no
 import { dirname, join, posix } from 'node:path';
 import { ensureBuilt } from './build.mjs';
 import { bundleForNode } from './bundle.mjs';
-import { cache, ensureInstalled, ensureNode, root, runTool } from './house.mjs';
+import { cache, ensureInstalled, ensureNode, root, runTool } from './project.mjs';
 import { buildIfStale } from './sources.mjs';
 
 const MODULES = ['package/library.ts', 'package/page.ts', 'package/playwright.ts'];

@@ -1,6 +1,6 @@
 // The generated modules and build constants that every bundle of the page needs, however it is split into files.
 import { join } from 'node:path';
-import { readJson, root } from './house.mjs';
+import { readJson, root } from './project.mjs';
 import { languages } from './languages.mjs';
 import { manualPictures } from './manual-pictures.mjs';
 import { ruleCode } from './rule-code.mjs';

@@ -2,7 +2,7 @@
 // use.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from './house.mjs';
+import { root } from './project.mjs';
 import { filesUnder } from './listing.mjs';
 
 /** @returns {import('vite').Plugin} */

@@ -1,7 +1,7 @@
 // Splits the page's code into files. The page and its workers are entries of one module graph, so all threads share the
 // same files. A worker has no DOM, so modules that a worker imports are never bundled with page-only modules.
 import { dirname, join, resolve } from 'node:path';
-import { root } from './house.mjs';
+import { root } from './project.mjs';
 
 const DOWNLOADS = join(root, 'src/browser/protocol/downloads.ts');
 const WORKER_URL = /new URL\('([^']+\.worker\.ts)', import\.meta\.url\)/g;
@@ -13,14 +13,14 @@ const WORKER = /\/(?:conductor|node)\.worker\.ts$/;
  * code that it uses.
  */
 const EMBED_NEEDS = {
-  embed: /\/(?:embed-page\.tsx|(?:soon-code|later-code|scene-session|page\/replays)\.ts)$/,
+  embed: /\/(?:embed-page\.tsx|(?:deferred-code|lazy-code|scene-session|page\/replays)\.ts)$/,
   figures: /\/ui\/views\/figures\/.*\.tsx$/,
   map: /\/(?:map-view|key-picture)\.tsx$/,
   keys: /\/ui\/views\/keys\/.*\.tsx$/,
   inside: /\/inside-view\.tsx$/,
   traffic: /\/traffic-parts\.ts$/,
   recovery: /\/recovery-(?:words|forecast)\.ts$/,
-  action: /\/(?:action-target\.tsx|deed-matcher\.ts)$/,
+  action: /\/(?:action-target\.tsx|command-matcher\.ts)$/,
   link: /\/scene-link\.ts$/,
   designs: /\/both-designs\.tsx$/,
 };
@@ -42,11 +42,11 @@ const PARTS = {
   session: /\/browser\/page\/session\.ts$/,
   first: /\/ui\/app\/main\.tsx$/,
   // Both `judges` and `soon` need these modules. With a separate part, neither has to wait for the other's download.
-  'soon-reasons': /\/(?:failure-words|history-words|clients\/standing)\.ts$/,
-  judges: /\/soon-code\.ts$/,
+  'soon-reasons': /\/(?:failure-words|history-words|clients\/client-status)\.ts$/,
+  judges: /\/deferred-code\.ts$/,
   'soon-scales': /\/d3-(?:scale|color|interpolate)\//,
-  soon: /\/(?:tooltip|scene-picture|around-cluster|storage-notices|copy-dialog|cluster-list|new-cluster|tour-parts)\.tsx$|\/(?:event-list|extras|picture-tools)\.ts$/,
-  console: /\/(?:lab|later-code)\.ts$/,
+  soon: /\/(?:tooltip|scene-picture-view|around-cluster|storage-notices|copy-dialog|cluster-list|new-cluster|tour-parts)\.tsx$|\/(?:event-list|extras|picture-tools)\.ts$/,
+  console: /\/(?:lab|lazy-code)\.ts$/,
   player: EMBED_NEEDS.embed,
   // This module gets its own chunk, so that the key views can load it without the code of the Merge figure.
   merging: /\/projections\/topics\/pd\/merge\.ts$/,
@@ -54,7 +54,7 @@ const PARTS = {
     FACTS.map((name) => [`${name}-facts`, new RegExp(`/projections/pictures/figures/${name}/`)]),
   ),
   reports: /\/verbs\/reports\.ts$/,
-  explain: /\/lab\/explain\.ts$/,
+  explain: /\/lab\/explain\/explain\.ts$/,
   second: /\/(?:open-address|scene-address)\.tsx?$/,
   tools: /\/(?:bench|link-editor)\.tsx$/,
   lessons:

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runEntry } from './bundle.mjs';
-import { readJson, root } from './house.mjs';
+import { readJson, root } from './project.mjs';
 import { folderProblem } from './release-folder.mjs';
 import { NOTES, releaseProblem } from './release-problem.mjs';
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { parseSync } from 'vite';
-import { root } from './house.mjs';
+import { root } from './project.mjs';
 
 /**
  * @typedef {{ type: string, start: number, end: number, [field: string]: any }} Node

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { build } from 'vite';
 import { contentPolicy } from './content-policy.mjs';
-import { root } from './house.mjs';
+import { root } from './project.mjs';
 
 const MODULE_SCRIPT = /<script type="module"[^>]*src="\.\/assets\/([^"]+)"><\/script>\s*/g;
 const PRELOAD = /<link rel="modulepreload"[^>]*>\s*/g;

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { root } from './house.mjs';
+import { root } from './project.mjs';
 import { filesUnder } from './listing.mjs';
 
 const ingredients = ['LICENSE', 'package-lock.json', 'public', 'src', 'vite.config.ts'];
@@ -42,7 +42,7 @@ const CHECKPOINTED = [
 ];
 /** These modules assemble a checkpoint. Their other imports have no state in it. */
 const ASSEMBLING = [
-  'src/lab/lab-core.ts',
+  'src/lab/core/lab-core.ts',
   'src/browser/storage/checkpoints.ts',
   'src/browser/worker/readers.ts',
 ];

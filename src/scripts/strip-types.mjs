@@ -6,7 +6,7 @@ import { createRequire, register } from 'node:module';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
-import { cache } from './house.mjs';
+import { cache } from './project.mjs';
 
 // Node runs hooks in a separate thread, which loads this file again. Node 26 deprecates `register`, but Node 20 has no
 // alternative, so suppress the warning that would appear in every test file's output.

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { findChromium } from '../package/find-chromium.mjs';
 import { installPackages, isDebianRoot } from './debian-packages.mjs';
-import { quietly, runTool } from './house.mjs';
+import { quietly, runTool } from './project.mjs';
 
 /**
  * @typedef {object} Tool

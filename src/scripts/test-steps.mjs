@@ -3,14 +3,14 @@ import { randomUUID } from 'node:crypto';
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { ensureBuilt } from './build.mjs';
-import { cache, root, runTool } from './house.mjs';
+import { cache, root, runTool } from './project.mjs';
 import { sum, withStatus } from './tally.mjs';
 import { ensureTool, TOOLS } from './system-tools.mjs';
 import { noteFileTimes } from './slowest-files.mjs';
 
 /**
  * @typedef {import('./tally.mjs').Tally} Tally
- * @typedef {{ tier: import('./test-plan.mjs').Tier, args: string[], print: import('./house.mjs').Print }} Order
+ * @typedef {{ tier: import('./test-plan.mjs').Tier, args: string[], print: import('./project.mjs').Print }} Order
  * @typedef {{ isTest: boolean, run: (order: Order) => Promise<Tally> }} Step
  */
 

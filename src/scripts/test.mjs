@@ -1,7 +1,7 @@
 // `npm test`: runs the steps that the arguments select, then prints their times and counts. See
 // testing.md#running-the-tests.
 import { mkdirSync } from 'node:fs';
-import { cache, ensureInstalled, ensureNode } from './house.mjs';
+import { cache, ensureInstalled, ensureNode } from './project.mjs';
 import { hasRun, printTally, sum, timeRow } from './tally.mjs';
 import { planTests, USAGE } from './test-plan.mjs';
 import { STEPS } from './test-steps.mjs';

@@ -1,7 +1,7 @@
 // Reads the files in src/translations. There is one per language, named after the language code.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from './house.mjs';
+import { root } from './project.mjs';
 import { namesIn } from './listing.mjs';
 
 const FOLDER = join(root, 'src', 'translations');

@@ -1,7 +1,7 @@
 // `npm run translations -- CODE`: creates a language's file, or syncs its entries with the sources.
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ensureInstalled, root } from './house.mjs';
+import { ensureInstalled, root } from './project.mjs';
 import { readTranslations, translationsPath } from './translation-files.mjs';
 
 const [code = '', ...extra] = process.argv.slice(2);

@@ -2,7 +2,7 @@
 // workbench's story groups commands by the same marks.
 
 import type { Micros } from '../tikv/ids.ts';
-import { isVisitorsCommand } from './command.ts';
+import { isUserIssuable } from './command.ts';
 import { actionAround, isUnseen } from './mark.ts';
 import type { TimedCommand } from './recording.ts';
 
@@ -21,15 +21,15 @@ export interface RunAction {
 
 /** The opening, reloads, upgrades and the calls of outside programs belong to no action. */
 export const actionsOf = (commands: readonly TimedCommand[]): RunAction[] =>
-  partsOf(commands).filter(({ own }) => own.length > 0);
+  commandGroupsOf(commands).filter(({ own }) => own.length > 0);
 
 /** Returns the actions, and between them the groups of commands that Loom issued itself, whose `own` is empty. */
-export function partsOf(commands: readonly TimedCommand[]): RunAction[] {
+export function commandGroupsOf(commands: readonly TimedCommand[]): RunAction[] {
   return commands.flatMap((first, from) => {
     if (from > 0 && first.mark?.continues) return [];
     const { to } = actionAround(commands, from);
     const group = commands.slice(from, to);
-    const own = group.filter((each) => !isUnseen(each) && isVisitorsCommand(each.command));
+    const own = group.filter((each) => !isUnseen(each) && isUserIssuable(each.command));
     return { from, to, setup: group.filter(isUnseen), own, at: (own[0] ?? first).at };
   });
 }

@@ -5,21 +5,21 @@ import { assert } from '../base/assert.ts';
 import type { NodeId } from '../tikv/ids.ts';
 import type { NodeCommand } from '../tikv/node/command.ts';
 import { HostDied, type Reseed, type RunRequest, type RunResult } from './host.ts';
-import { KIND, keyOf, type InputKey } from './key.ts';
+import { KIND, inputKeyOf, type InputKey } from './input-key.ts';
 import { mergeResult } from './record-step.ts';
-import { crashNode, type Missable } from './node-lifecycle.ts';
+import { crashNode, type MissableCommand } from './node-lifecycle.ts';
 import type { Simulation, WorldNode, AnyCommand } from './simulation.ts';
 
-export async function ask(node: WorldNode, request: RunRequest): Promise<RunResult> {
+export async function runOnNode(node: WorldNode, request: RunRequest): Promise<RunResult> {
   assert(node.host !== null, `${node.id} runs`);
   return node.host.run(request);
 }
 
 export const commandKey = (sim: Simulation, node: WorldNode): InputKey =>
-  keyOf(sim.now, KIND.command, node.id, node.commands);
+  inputKeyOf(sim.now, KIND.command, node.id, node.commands);
 
 /** Delivers a command as an input to one node. */
-export async function tellNode(
+export async function commandNode(
   sim: Simulation,
   command: AnyCommand,
   to: { readonly node: NodeId; readonly op?: number; readonly input: NodeCommand },
@@ -27,16 +27,16 @@ export async function tellNode(
   const node = sim.node(to.node);
   const key = commandKey(sim, node);
   const cause = sim.nextWorldRecord();
-  const result = await ask(node, { type: 'command', key, command: to.input, cause });
+  const result = await runOnNode(node, { type: 'command', key, command: to.input, cause });
   node.commands += 1;
   sim.emit({ type: 'command/given', command, op: to.op ?? null }, null);
   mergeResult(sim, node, result);
 }
 
 /** Delivers one command to several nodes. It is journaled after all of them have processed it or died. */
-export async function tellNodes(
+export async function commandNodes(
   sim: Simulation,
-  command: Missable,
+  command: MissableCommand,
   inputs: readonly (readonly [NodeId, NodeCommand | Reseed])[],
 ): Promise<void> {
   const cause = sim.nextWorldRecord();
@@ -50,15 +50,16 @@ export async function tellNodes(
     const request: RunRequest =
       input.type === 'reseed' ? input : { type: 'command', key, command: input, cause };
     try {
-      answers.push([node, await ask(node, request)]);
+      answers.push([node, await runOnNode(node, request)]);
       node.commands += 1;
     } catch (error) {
       if (!(error instanceof HostDied)) throw error;
       deaths.push(error);
     }
   }
-  const told = deaths.length === 0 ? command : await withoutDead(sim, command, { index, deaths });
-  sim.emit({ type: 'command/given', command: told, op: null }, null);
+  const recorded =
+    deaths.length === 0 ? command : await withoutDead(sim, command, { index, deaths });
+  sim.emit({ type: 'command/given', command: recorded, op: null }, null);
   for (const [node, result] of answers) mergeResult(sim, node, result);
   for (const { node, kept } of deaths) await crashNode(sim, { type: 'crash', node, kept });
 }
@@ -66,14 +67,14 @@ export async function tellNodes(
 /** Updates the recorded command to list the nodes that missed it because their hosts died. */
 async function withoutDead(
   sim: Simulation,
-  command: Missable,
+  command: MissableCommand,
   { index, deaths }: { index: number; deaths: readonly HostDied[] },
-): Promise<Missable> {
+): Promise<MissableCommand> {
   const missed = [...(command.missed ?? []), ...deaths.map(({ node }) => node)];
-  const told = { ...command, missed };
+  const recorded = { ...command, missed };
   const timed = sim.commands[index];
   assert(timed !== undefined, 'the command is recorded');
-  sim.commands[index] = { ...timed, command: told };
+  sim.commands[index] = { ...timed, command: recorded };
   await sim.options.beforeCommand?.(sim.commands[index], index);
-  return told;
+  return recorded;
 }

@@ -2,19 +2,19 @@
 
 import type { Command } from './command.ts';
 import { handlerOf } from './commands/all.ts';
-import type { Refusal } from './commands/refusal.ts';
-import type { Refusing } from './commands/refusing.ts';
-import type { GiveOptions } from './commands/table.ts';
+import type { CommandRefusal } from './commands/refusal.ts';
+import type { ValidationContext } from './commands/validation.ts';
+import type { IssueOptions } from './commands/table.ts';
 import { HostDied } from './host.ts';
 import { crashNode } from './node-lifecycle.ts';
 import type { Simulation } from './simulation.ts';
 
-export type Given =
+export type SimCommandResult =
   | { readonly ok: true; readonly op: number | null }
-  | { readonly ok: false; readonly refusal: Refusal };
+  | { readonly ok: false; readonly refusal: CommandRefusal };
 
 /** Returns why a command cannot run now, or null if it can. A refused command is not recorded. */
-export function refusal(command: Command, world: Refusing): Refusal | null {
+export function commandRefusal(command: Command, world: ValidationContext): CommandRefusal | null {
   const handler = handlerOf(command);
   const { statuses } = world;
   const unknown = handler.nodes(command).find((node) => !statuses.has(node));
@@ -23,12 +23,12 @@ export function refusal(command: Command, world: Refusing): Refusal | null {
   return handler.refusal(command, world);
 }
 
-export async function giveCommand(
+export async function issueCommand(
   sim: Simulation<Command>,
   command: Command,
-  options: GiveOptions = {},
-): Promise<Given> {
-  const refused = refusal(command, sim.refusing());
+  options: IssueOptions = {},
+): Promise<SimCommandResult> {
+  const refused = commandRefusal(command, sim.refusing());
   if (refused !== null) return { ok: false, refusal: refused };
   const index = sim.commands.length;
   const { mark } = options;
@@ -40,9 +40,10 @@ export async function giveCommand(
   } catch (error) {
     if (!(error instanceof HostDied)) throw error;
     const recorded = sim.commands[index]?.command;
-    const isTold = recorded !== undefined && 'missed' in recorded;
+    const isRecorded = recorded !== undefined && 'missed' in recorded;
     // The command never reached the node, so the recording holds only the crash.
-    if (!isTold) await crashNode(sim, { type: 'crash', node: error.node, kept: error.kept }, index);
+    if (!isRecorded)
+      await crashNode(sim, { type: 'crash', node: error.node, kept: error.kept }, index);
     return { ok: false, refusal: { kind: 'host-died', node: error.node, error: error.message } };
   }
 }

@@ -4,7 +4,7 @@
 import type { Micros } from '../tikv/ids.ts';
 
 /** From `since` on, the clock reads `base` plus the elapsed time, sped up by `ppm` parts per million. */
-export interface Clock {
+export interface NodeClock {
   since: Micros;
   base: Micros;
   ppm: number;
@@ -15,9 +15,9 @@ export interface Clock {
 /** The maximum drift: a clock gains or loses at most 10%. */
 export const PPM_MAX = 100_000;
 
-export const newClock = (): Clock => ({ since: 0, base: 0, ppm: 0, shown: 0 });
+export const newClock = (): NodeClock => ({ since: 0, base: 0, ppm: 0, shown: 0 });
 
-export const copyClock = ({ since, base, ppm, shown }: Clock): Clock => ({
+export const copyClock = ({ since, base, ppm, shown }: NodeClock): NodeClock => ({
   since,
   base,
   ppm,
@@ -25,7 +25,7 @@ export const copyClock = ({ since, base, ppm, shown }: Clock): Clock => ({
 });
 
 /** Returns the clock's time at a virtual instant, and remembers it so that the clock never goes backward. */
-export function readClock(clock: Clock, at: Micros): Micros {
+export function readClock(clock: NodeClock, at: Micros): Micros {
   const passed = at - clock.since;
   const gained = clock.ppm === 0 ? 0 : Math.floor((passed * clock.ppm) / 1_000_000);
   clock.shown = Math.max(clock.shown, clock.base + passed + gained);
@@ -33,17 +33,21 @@ export function readClock(clock: Clock, at: Micros): Micros {
 }
 
 /** The first virtual instant at which the clock shows `time` or more, not before `earliest`. */
-export function instantOf(clock: Clock, time: Micros, earliest: Micros): Micros {
-  const wanted = time - clock.base;
-  if (clock.ppm === 0) return Math.max(earliest, clock.since + wanted);
-  let passed = Math.ceil((wanted * 1_000_000) / (1_000_000 + clock.ppm));
+export function instantOf(clock: NodeClock, time: Micros, earliest: Micros): Micros {
+  const target = time - clock.base;
+  if (clock.ppm === 0) return Math.max(earliest, clock.since + target);
+  let passed = Math.ceil((target * 1_000_000) / (1_000_000 + clock.ppm));
   // `readClock` rounds down, so one more microsecond may be needed.
-  while (passed + Math.floor((passed * clock.ppm) / 1_000_000) < wanted) passed += 1;
+  while (passed + Math.floor((passed * clock.ppm) / 1_000_000) < target) passed += 1;
   return Math.max(earliest, clock.since + passed);
 }
 
 /** From `at` on, the clock is `offset` away from virtual time and drifts by `ppm`. */
-export function setClock(clock: Clock, at: Micros, skew: { offset: Micros; ppm: number }): void {
+export function setClock(
+  clock: NodeClock,
+  at: Micros,
+  skew: { offset: Micros; ppm: number },
+): void {
   readClock(clock, at);
   clock.since = at;
   clock.base = at + skew.offset;
@@ -51,7 +55,7 @@ export function setClock(clock: Clock, at: Micros, skew: { offset: Micros; ppm: 
 }
 
 /** A monotonic clock that starts at `at`. It drifts with its machine but cannot be set. */
-export const steadyClock = (at: Micros, ppm: number): Clock => ({
+export const steadyClock = (at: Micros, ppm: number): NodeClock => ({
   since: at,
   base: at,
   ppm,
@@ -59,6 +63,6 @@ export const steadyClock = (at: Micros, ppm: number): Clock => ({
 });
 
 /** Changes the drift to `ppm` from `at` on, without making the clock jump. */
-export function setRate(clock: Clock, at: Micros, ppm: number): void {
+export function setRate(clock: NodeClock, at: Micros, ppm: number): void {
   setClock(clock, at, { offset: readClock(clock, at) - at, ppm });
 }

@@ -4,16 +4,16 @@
 import type { ClientsCommand } from './commands/clients.ts';
 import type { NetworkCommand } from './commands/network.ts';
 import type { NodesCommand } from './commands/nodes.ts';
-import type { AskPd } from './commands/pd.ts';
-import type { RaftCommand } from './commands/raft.ts';
+import type { PdRequestCommand } from './commands/pd.ts';
+import type { ReplicaCommand } from './commands/raft.ts';
 import type { SettingsCommand } from './commands/settings.ts';
 
 /** Each family is declared in `sim/commands`, and has one table there, in `lab/commands` and in `projections/topics/commands`. */
 export type Command =
   | NodesCommand
   | NetworkCommand
-  | RaftCommand
-  | AskPd
+  | ReplicaCommand
+  | PdRequestCommand
   | ClientsCommand
   | SettingsCommand;
 
@@ -22,5 +22,5 @@ export const isAutomatic = ({ type }: Command): boolean =>
   type === 'upgrade' || type === 'power-cut' || type === 'crash';
 
 /** The other commands are issued only by Loom or by an outside program. */
-export const isVisitorsCommand = (command: Command): boolean =>
+export const isUserIssuable = (command: Command): boolean =>
   !isAutomatic(command) && command.type !== 'outside';

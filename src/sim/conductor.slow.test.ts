@@ -6,8 +6,8 @@ import { createToyNode } from '../testing/harness/fakes/toy-node.ts';
 import type { Command } from './command.ts';
 import { Conductor, type ConductorOptions } from './conductor.ts';
 import { HostDied, type Hosts } from './host.ts';
-import { startOf } from './key.ts';
-import { memoryHosts, type Handling } from './memory-hosts.ts';
+import { startOf } from './input-key.ts';
+import { memoryHosts, type NodeIoHandling } from './memory-hosts.ts';
 import type { DiskFault } from './disk.ts';
 import type { RecordId } from './record-id.ts';
 import type { JournalRecord } from './record.ts';
@@ -18,7 +18,7 @@ const cluster = { stores: 3, clients: 1, settings: {} };
 const TOYS = { create: createToyNode };
 const NODES = ['s1', 's2', 's3', 'pd1', 'c1'];
 
-function options(seed: number, handling: Handling = 'plain'): ConductorOptions {
+function options(seed: number, handling: NodeIoHandling = 'plain'): ConductorOptions {
   return { seed, cluster, hosts: memoryHosts({ create: createToyNode, handling }) };
 }
 
@@ -148,14 +148,14 @@ test('a message that is under way dies when its link is cut, and its sender hear
   const event = sent.event as Extract<JournalRecord['event'], { type: 'network/sent' }>;
   await conductor.give({ type: 'partition', groups: [[event.from], [event.to]], oneWay: false });
   await conductor.advance(conductor.now + 1_000_000);
-  const fates = records.filter(
+  const outcomes = records.filter(
     (record) =>
       'sent' in record.event &&
       record.event.sent.n === sent.id.n &&
       record.event.sent.node === sent.id.node,
   );
-  expect(fates.map((record) => record.event.type)).toEqual(['network/lost']);
-  expect(fates[0]?.event).toMatchObject({ reason: 'cut' });
+  expect(outcomes.map((record) => record.event.type)).toEqual(['network/lost']);
+  expect(outcomes[0]?.event).toMatchObject({ reason: 'cut' });
 });
 
 function underWay(records: readonly JournalRecord[]): JournalRecord[] {
@@ -207,7 +207,10 @@ test.each(SEEDS)(
 );
 
 /** Wraps hosts so that one node's host dies at its `nth` window, either before the window runs or after it is committed. */
-function mortal(hosts: Hosts, death: { node: string; nth: number; committed: boolean }): Hosts {
+function crashingHosts(
+  hosts: Hosts,
+  death: { node: string; nth: number; committed: boolean },
+): Hosts {
   let windows = 0;
   return {
     wipe: (node, generation) => hosts.wipe(node, generation),
@@ -233,7 +236,7 @@ test.each([
   { node: 'pd1', nth: 77, committed: true },
 ])('a host that dies unasked is a recorded crash that replays: $node', async (death) => {
   const memory = memoryHosts({ create: createToyNode });
-  const live = await Conductor.start({ seed: 5, cluster, hosts: mortal(memory, death) });
+  const live = await Conductor.start({ seed: 5, cluster, hosts: crashingHosts(memory, death) });
   await live.advance(6_000_000);
   expect(live.nodes.get(death.node)).toBe('down');
   expect(live.recording().commands).toMatchObject([
@@ -248,7 +251,7 @@ test.each([
 });
 
 /** Wraps hosts so that the incarnations in `dies` fail, either when their host starts or at their first step. */
-function stillborn(hosts: Hosts, dies: readonly string[], at: 'start' | 'boot'): Hosts {
+function failingAtBoot(hosts: Hosts, dies: readonly string[], at: 'start' | 'boot'): Hosts {
   const died = (node: string, incarnation: number) => dies.includes(`${node}#${incarnation}`);
   return {
     wipe: (node, generation) => hosts.wipe(node, generation),
@@ -300,7 +303,7 @@ describe.each(['start', 'boot'] as const)('a host that dies at its %s', (at) => 
     },
   ])('is down again, and the recording says so: $command.type', async (example) => {
     const memory = memoryHosts({ create: createToyNode });
-    const hosts = stillborn(memory, example.dies, at);
+    const hosts = failingAtBoot(memory, example.dies, at);
     const told: [string, number][] = [];
     const beforeCommand = (timed: TimedCommand, index: number) =>
       void told.push([timed.command.type, index]);

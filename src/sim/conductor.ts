@@ -10,15 +10,15 @@ import { FIRST_EDITION, NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import { copyClock } from './clock.ts';
 import type { Command } from './command.ts';
-import { giveCommand, refusal, type Given } from './carry-out-command.ts';
-import type { Refusal } from './commands/refusal.ts';
+import { issueCommand, commandRefusal, type SimCommandResult } from './carry-out-command.ts';
+import type { CommandRefusal } from './commands/refusal.ts';
 import { HostDied } from './host.ts';
 import { hasDenseTicks, passIdleTicks } from './idle-ticks.ts';
-import { isBefore, startOf, type InputKey } from './key.ts';
+import { isBefore, startOf, type InputKey } from './input-key.ts';
 import { bootNode } from './node-lifecycle.ts';
 import type { JournalRecord } from './record.ts';
-import type { NodeStatuses } from './commands/refusing.ts';
-import type { GiveOptions } from './commands/table.ts';
+import type { NodeStatuses } from './commands/validation.ts';
+import type { IssueOptions } from './commands/table.ts';
 import { RECORDING_FORMAT, TIME_MAX, type Recording, type TimedCommand } from './recording.ts';
 import { newWorldNode, Simulation, type SimulationOptions, type WorldNode } from './simulation.ts';
 import { runInput, runWindow } from './window.ts';
@@ -121,7 +121,7 @@ export class Conductor {
   }
 
   async #upgrade(): Promise<void> {
-    await giveCommand(this.#sim, { type: 'upgrade', edition: this.#liveEdition });
+    await issueCommand(this.#sim, { type: 'upgrade', edition: this.#liveEdition });
     this.#flush();
   }
 
@@ -187,16 +187,16 @@ export class Conductor {
   }
 
   /** Carries out a command now and records it. If that is not possible, returns the refusal and records nothing. */
-  async give(command: Command, options: GiveOptions = {}): Promise<Given> {
+  async give(command: Command, options: IssueOptions = {}): Promise<SimCommandResult> {
     if (this.#needsUpgrade && this.check(command) === null) await this.#upgrade();
-    const given = await giveCommand(this.#sim, command, options);
+    const result = await issueCommand(this.#sim, command, options);
     this.#flush();
-    return given;
+    return result;
   }
 
   /** Returns why a command would be refused now, or null if it would run. */
-  check(command: Command): Refusal | null {
-    return refusal(command, this.#sim.refusing());
+  check(command: Command): CommandRefusal | null {
+    return commandRefusal(command, this.#sim.refusing());
   }
 
   /** The commands of the recording so far. */

@@ -21,7 +21,7 @@ export interface InspectedDisk {
 }
 
 /** A saved state from which a replay can resume. */
-export interface StartingPoint {
+export interface InspectorCheckpoint {
   readonly at: Micros;
   readonly records: number;
   readonly commands: number;
@@ -31,20 +31,20 @@ export interface StartingPoint {
 
 export interface InspectorOptions {
   /** Returns the running cluster's latest checkpoint before `at`, if it has one. */
-  readonly pointBefore?: (at: Micros) => StartingPoint | null;
+  readonly pointBefore?: (at: Micros) => InspectorCheckpoint | null;
   /** Called periodically during a long replay. It may yield the thread. */
   readonly onProgress?: () => Promise<void>;
 }
 
 /** The inspector keeps a few checkpoints of its own, so that stepping back needs only a short replay. */
-const POINT_EVERY = 4000;
-const POINTS_MAX = 12;
+const CHECKPOINT_EVERY = 4000;
+const CHECKPOINTS_MAX = 12;
 
 class InspectedHosts implements Hosts {
   readonly disks: Map<NodeId, MemoryDisk>;
   readonly loops = new Map<NodeId, NodeLoop>();
 
-  constructor(images: StartingPoint['disks']) {
+  constructor(images: InspectorCheckpoint['disks']) {
     this.disks = new Map(images.map(([node, image]) => [node, new MemoryDisk(image)]));
   }
 
@@ -79,7 +79,7 @@ interface Copy {
 export class DiskInspector {
   readonly #options: InspectorOptions;
   #copy: Copy | null = null;
-  #points: readonly StartingPoint[] = [];
+  #points: readonly InspectorCheckpoint[] = [];
   #turn: Promise<unknown> = Promise.resolve();
 
   constructor(options: InspectorOptions = {}) {
@@ -125,7 +125,7 @@ export class DiskInspector {
     const hosts = new InspectedHosts(point?.disks ?? recording.base ?? []);
     let savedAt = point?.records ?? 0;
     const betweenWindows = (conductor: Conductor): Promise<void> | null => {
-      if (conductor.records < savedAt + POINT_EVERY) return null;
+      if (conductor.records < savedAt + CHECKPOINT_EVERY) return null;
       savedAt = conductor.records;
       return this.#keepPoint(conductor, hosts);
     };
@@ -139,14 +139,14 @@ export class DiskInspector {
   }
 
   async #keepPoint(conductor: Conductor, hosts: InspectedHosts): Promise<void> {
-    const point: StartingPoint = {
+    const point: InspectorCheckpoint = {
       at: conductor.now,
       records: conductor.records,
       commands: conductor.commands.length,
       conductor: clonePlain(await conductor.save()),
       disks: [...hosts.disks].map(([node, disk]) => [node, disk.load()] as const),
     };
-    this.#points = [...this.#points, point].slice(-POINTS_MAX);
+    this.#points = [...this.#points, point].slice(-CHECKPOINTS_MAX);
   }
 }
 

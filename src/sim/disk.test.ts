@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { newRng } from '../base/rng.ts';
 import type { DiskQueue, DiskWrite } from '../tikv/node/node.ts';
 import {
-  complete,
+  completeWrite,
   faultDisk,
   newDisk,
   nextCompletion,
@@ -29,7 +29,7 @@ function drain(state: DiskState): [number, number][] {
   for (;;) {
     const next = nextCompletion(state);
     if (next === undefined) return order;
-    complete(state, next);
+    completeWrite(state, next);
     order.push([next.write.n, next.dueAt]);
   }
 }
@@ -100,11 +100,11 @@ test('a lying disk calls a write durable before it is, and keeps the order of wh
   submit(state, { ...write(1, 'raft', true), ops: [op] }, 0, null);
   const told = nextCompletion(state);
   expect(told?.flushed).toBe(false);
-  expect(complete(state, told as NonNullable<typeof told>)).toEqual([]);
+  expect(completeWrite(state, told as NonNullable<typeof told>)).toEqual([]);
   faultDisk(state, 20_000, { type: 'none' });
   submit(state, { ...write(2, 'raft', true), ops: [op] }, 20_000, null);
   const second = nextCompletion(state);
-  expect(complete(state, second as NonNullable<typeof second>)).toEqual([]);
+  expect(completeWrite(state, second as NonNullable<typeof second>)).toEqual([]);
   expect(drain(state).map(([n]) => n)).toEqual([1, 2]);
 });
 

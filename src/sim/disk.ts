@@ -9,7 +9,7 @@ import { between, type Rng } from '../base/rng.ts';
 import { newList, NONE } from '../base/lists.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { DiskOp, DiskQueue, DiskWrite } from '../tikv/node/node.ts';
-import type { Usage } from '../tikv/raftstore/message.ts';
+import type { DiskFullness } from '../tikv/raftstore/message.ts';
 import type { RecordId } from './record-id.ts';
 
 export const UNSYNCED_AFTER: Micros = 500_000;
@@ -38,7 +38,7 @@ export type DiskFault =
   | { readonly type: 'full' };
 
 /** The disk usage level that a store sees under this fault. */
-export function usageOn({ type }: DiskFault): Usage {
+export function usageOn({ type }: DiskFault): DiskFullness {
   if (type === 'full') return 'AlreadyFull';
   return type === 'almost-full' ? 'AlmostFull' : 'Normal';
 }
@@ -50,7 +50,7 @@ interface Queue {
 }
 
 /** A queue drops its completed writes once there are this many and they make up at least half of it. */
-const DROP_FROM = 32;
+const DROP_THRESHOLD = 32;
 
 const newQueue = (): Queue => ({ writes: newList(), first: 0 });
 
@@ -59,7 +59,7 @@ const headOf = ({ writes, first }: Queue): PendingWrite | undefined =>
 
 function takeHead(queue: Queue, expected: PendingWrite): void {
   assert(queue.writes[queue.first++] === expected, 'writes of a queue complete in order');
-  if (queue.first >= DROP_FROM && 2 * queue.first >= queue.writes.length) dropComplete(queue);
+  if (queue.first >= DROP_THRESHOLD && 2 * queue.first >= queue.writes.length) dropComplete(queue);
 }
 
 /** This changes nothing that a node can see, and makes a saved disk much smaller. */
@@ -141,7 +141,7 @@ const sooner = (a: PendingWrite | undefined, b: PendingWrite): PendingWrite =>
   a === undefined || (b.dueAt - a.dueAt || b.write.n - a.write.n) < 0 ? b : a;
 
 /** Removes a completed write from its queue and returns the operations that are now durable. */
-export function complete(disk: DiskState, pending: PendingWrite): readonly DiskOp[] {
+export function completeWrite(disk: DiskState, pending: PendingWrite): readonly DiskOp[] {
   if (pending.flushed) {
     assert(disk.unflushed.shift() === pending, 'a lying disk writes in order');
     return pending.write.ops;

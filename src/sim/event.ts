@@ -4,14 +4,14 @@
 import type { Mark } from './mark.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import type { TikvEvent } from '../tikv/node/event.ts';
-import type { Message } from '../tikv/node/message.ts';
+import type { NodeMessage } from '../tikv/node/message.ts';
 import type { DiskQueue } from '../tikv/node/node.ts';
 import type { StoreLabel } from '../tikv/pd/message.ts';
 import type { ClusterConfig } from './cluster-config.ts';
 import type { DiskFault } from './disk.ts';
 import type { RecordId } from './record-id.ts';
 
-export interface RecordOf<C> {
+export interface SimRecord<C> {
   /** The record's zero-based position in the journal, assigned when results are merged. */
   readonly n: number;
   readonly at: Micros;
@@ -94,7 +94,7 @@ export type SimEvent =
       readonly type: 'network/sent';
       readonly from: NodeId;
       readonly to: NodeId;
-      readonly message: Message;
+      readonly message: NodeMessage;
       readonly arrivesAt: Micros | null;
       readonly lostAt: Micros | null;
     }

@@ -6,23 +6,23 @@ import { storeNode, parseNodeId, type Micros, type NodeId } from '../tikv/ids.ts
 import type { StoreInfo, StoreLabel } from '../tikv/pd/message.ts';
 
 /** A message takes `latency`, give or take `jitter`. */
-export interface Timing {
+export interface LinkTiming {
   readonly latency: Micros;
   readonly jitter: Micros;
 }
 
 /** The timing between two zones in both directions, or within a zone if `a` and `b` are the same. */
-export interface Distance {
+export interface ZoneDistance {
   readonly a: string;
   /** Null stands for the nodes that are in no zone. */
   readonly b: string | null;
   /** Null falls back to the cluster's settings. */
-  readonly timing: Timing | null;
+  readonly timing: LinkTiming | null;
 }
 
 export interface Geography {
   readonly labels: Readonly<Record<NodeId, readonly StoreLabel[]>>;
-  readonly distances: readonly Distance[];
+  readonly distances: readonly ZoneDistance[];
 }
 
 export const DISTANCES_MAX = 200;
@@ -31,7 +31,7 @@ export const zoneIn = ({ labels }: Geography, node: NodeId): string | null =>
   labels[node]?.find(({ key }) => key === 'zone')?.value ?? null;
 
 export const spans = (
-  distance: Pick<Distance, 'a' | 'b'>,
+  distance: Pick<ZoneDistance, 'a' | 'b'>,
   a: string | null,
   b: string | null,
 ): boolean => (distance.a === a && distance.b === b) || (distance.a === b && distance.b === a);
@@ -40,15 +40,15 @@ export const zoneTiming = (
   { distances }: Geography,
   a: string | null,
   b: string | null,
-): Timing | null => distances.find((distance) => spans(distance, a, b))?.timing ?? null;
+): LinkTiming | null => distances.find((distance) => spans(distance, a, b))?.timing ?? null;
 
-export const linkTiming = (geography: Geography, from: NodeId, to: NodeId): Timing | null =>
+export const linkTiming = (geography: Geography, from: NodeId, to: NodeId): LinkTiming | null =>
   zoneTiming(geography, zoneIn(geography, from), zoneIn(geography, to));
 
-export const sameTiming = (a: Timing, b: Timing): boolean =>
+export const sameTiming = (a: LinkTiming, b: LinkTiming): boolean =>
   a.latency === b.latency && a.jitter === b.jitter;
 
-export function withDistance(geography: Geography, { a, b, timing }: Distance): Geography {
+export function withDistance(geography: Geography, { a, b, timing }: ZoneDistance): Geography {
   const others = geography.distances.filter((distance) => !spans(distance, a, b));
   return { ...geography, distances: timing === null ? others : [...others, { a, b, timing }] };
 }

@@ -5,14 +5,14 @@ import type { Settings } from '../tikv/config.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import type { NodeCommand } from '../tikv/node/command.ts';
 import type { TikvEvent } from '../tikv/node/event.ts';
-import type { Message } from '../tikv/node/message.ts';
+import type { NodeMessage } from '../tikv/node/message.ts';
 import type { StoreLabel } from '../tikv/pd/message.ts';
 import type { DiskImage, DiskOp } from '../tikv/node/node.ts';
 import type { Plain } from '../base/plain.ts';
-import type { Clock } from './clock.ts';
+import type { NodeClock } from './clock.ts';
 import type { DiskFault } from './disk.ts';
 import type { SimEvent } from './event.ts';
-import type { InputKey } from './key.ts';
+import type { InputKey } from './input-key.ts';
 import type { RecordId } from './record-id.ts';
 
 /** The parameters for starting a node. `generation` counts its disks, and `destroy` starts a new one. */
@@ -29,7 +29,7 @@ export interface Boot {
   /** Rules that are broken on purpose. */
   readonly broken: readonly string[];
   /** The node's clock and disk, including their faults, persist across restarts. */
-  readonly clock: Clock;
+  readonly clock: NodeClock;
   readonly diskFault: DiskFault;
   /** Virtual time of the boot, and the number of the node's next record. */
   readonly at: Micros;
@@ -41,7 +41,7 @@ export interface Arrival {
   readonly word: boolean;
   readonly key: InputKey;
   readonly from: NodeId;
-  readonly message: Message;
+  readonly message: NodeMessage;
   /** The `network/sent` record of the message. */
   readonly sent: RecordId;
 }
@@ -90,7 +90,7 @@ export interface StepResult {
   readonly events: readonly TikvEvent[];
   /** The synced writes that the input started. */
   readonly started: readonly SimEvent[];
-  readonly messages: readonly { readonly to: NodeId; readonly message: Message }[];
+  readonly messages: readonly { readonly to: NodeId; readonly message: NodeMessage }[];
 }
 
 export interface RunResult {

@@ -11,14 +11,14 @@ import type { Simulation } from './simulation.ts';
 /** With longer ticks, some message or timer comes between nearly any two, so looking ahead only costs time. */
 const DENSE_TICK_MS = 5;
 /** A shorter interval has too few ticks to be worth skipping. */
-const SHORTEST_STRETCH: Micros = 3000;
+const SHORTEST_SKIP: Micros = 3000;
 
 export const hasDenseTicks = ({ settings }: Simulation): boolean =>
   settings['raftstore.raft-base-tick-interval'] <= DENSE_TICK_MS;
 
 /** `from` is the instant of the next input. Runs no input at `before` or later, and returns false if it ran none at all. */
 export function passIdleTicks(sim: Simulation, from: Micros, before: Micros): boolean {
-  const earliest = from + SHORTEST_STRETCH;
+  const earliest = from + SHORTEST_SKIP;
   let end = Math.min(before, sim.network.nextKey()?.[0] ?? before);
   for (const { next, host } of sim.nodeList) {
     if (end < earliest) return false;

@@ -9,13 +9,13 @@ import type { Plain } from '../base/plain.ts';
 import { OF_NULL, ofInteger } from '../base/field-hash.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { ofEvent, ofId, ofNode } from './event-summary.ts';
-import type { EventOf, RecordOf } from './event.ts';
+import type { EventOf, SimRecord } from './event.ts';
 import type { RecordId } from './record-id.ts';
 
 /** The hashed parts of a record: its time, node, number, cause and event. */
 const words = new Int32Array(5);
 
-function hashRecord<C>(hash: Hash, { at, id, cause, event }: RecordOf<C>): void {
+function hashRecord<C>(hash: Hash, { at, id, cause, event }: SimRecord<C>): void {
   words[0] = ofInteger(at, 'at');
   words[1] = ofNode(id.node);
   words[2] = ofInteger(id.n, 'n');
@@ -28,7 +28,7 @@ export class Journal<C> {
   /** Null if the run does not need a hash. */
   #hash: Hash | null;
   #count = 0;
-  #batch: readonly RecordOf<C>[] = NONE;
+  #batch: readonly SimRecord<C>[] = NONE;
 
   constructor(isHashed = true) {
     this.#hash = isHashed ? newHash() : null;
@@ -51,7 +51,7 @@ export class Journal<C> {
   }
 
   /** The records since the last call. */
-  take(): readonly RecordOf<C>[] {
+  take(): readonly SimRecord<C>[] {
     const batch = this.#batch;
     this.#batch = NONE;
     return batch;

@@ -19,7 +19,7 @@ import type { DiskBackend } from './host.ts';
 type Row = readonly [DiskKey, Plain];
 
 /** Returns a string that sorts an object store's keys as IndexedDB does. */
-export function orderOf(key: DiskKey): string {
+export function sortKeyOf(key: DiskKey): string {
   if (typeof key === 'string') return key;
   return typeof key === 'number' ? u64Bytes(key) : u64Bytes(key[0]) + u64Bytes(key[1]);
 }
@@ -79,8 +79,8 @@ class Table {
   deleteRange(from: DiskKey, to: DiskKey | null): void {
     if (typeof from === 'object' && typeof to === 'object' && from[0] === to?.[0])
       return this.#groups.get(from[0])?.deleteRange(from[1], to[1]);
-    const low = orderOf(from);
-    const high = to === null ? null : orderOf(to);
+    const low = sortKeyOf(from);
+    const high = to === null ? null : sortKeyOf(to);
     deleteKeyRange(this.#named, low, high);
     for (const { order, row } of this.#unnamed())
       if (order >= low && (high === null || order < high)) this.delete(row[0]);
@@ -90,7 +90,7 @@ class Table {
     const rows: Row[] = [...this.#numbered];
     for (const [first, group] of this.#groups)
       for (const [second, value] of group.rows()) rows.push([[first, second], value]);
-    return rows.map((row) => ({ order: orderOf(row[0]), row }));
+    return rows.map((row) => ({ order: sortKeyOf(row[0]), row }));
   }
 
   sorted(): Row[] {

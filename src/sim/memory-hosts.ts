@@ -9,7 +9,7 @@ import type { Boot, Hosts, NodeHost } from './host.ts';
 import { MemoryDisk } from './memory-disk.ts';
 import { NodeLoop, type LoopOptions } from './node-loop.ts';
 
-export type Handling = 'plain' | 'clone' | 'freeze';
+export type NodeIoHandling = 'plain' | 'clone' | 'freeze';
 
 export interface MemoryHosts extends Hosts {
   /** What each node's disk holds now; nodes that never had a disk are left out. */
@@ -19,7 +19,7 @@ export interface MemoryHosts extends Hosts {
 }
 
 export interface MemoryHostsOptions {
-  readonly handling?: Handling;
+  readonly handling?: NodeIoHandling;
   readonly create?: NonNullable<LoopOptions['create']>;
   /** The initial disks, from a recording's base or a saved state. */
   readonly images?: readonly (readonly [NodeId, DiskImage])[];
@@ -58,7 +58,7 @@ export function memoryHosts(options: MemoryHostsOptions = {}): MemoryHosts {
   };
 }
 
-function wrapper(handling: Handling): (node: Node) => Node {
+function wrapper(handling: NodeIoHandling): (node: Node) => Node {
   const pass =
     handling === 'clone' ? clonePlain : handling === 'freeze' ? deepFreeze : <T>(value: T) => value;
   return (node) => ({

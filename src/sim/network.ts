@@ -3,17 +3,17 @@
 // streams do.
 
 import { assert } from '../base/assert.ts';
-import { between, luck, newRng, skip, type Rng } from '../base/rng.ts';
+import { between, chance, newRng, skip, type Rng } from '../base/rng.ts';
 import { Heap } from '../base/heap.ts';
 import { NONE, pushed } from '../base/lists.ts';
 import { clonePlain, type Plain } from '../base/plain.ts';
 import { nodeRank, type Micros, type NodeId } from '../tikv/ids.ts';
-import type { Message } from '../tikv/node/message.ts';
+import type { NodeMessage } from '../tikv/node/message.ts';
 import type { LossReason, LinkQuality } from './event.ts';
-import { compareKeys, isBefore, KIND, type InputKey } from './key.ts';
+import { compareKeys, isBefore, KIND, type InputKey } from './input-key.ts';
 import type { Arrival } from './host.ts';
 import type { RecordId } from './record-id.ts';
-import { linkTiming, type Geography, type Timing } from './geography.ts';
+import { linkTiming, type Geography, type LinkTiming } from './geography.ts';
 
 /** The minimum latency, which lets the simulation run windows of this length in parallel. (determinism.md#minimum-latency) */
 export const LATENCY_MIN: Micros = 1000;
@@ -22,7 +22,7 @@ const IN_FLIGHT_MAX = 100_000;
 
 export type LinkProperties = { -readonly [Name in keyof LinkQuality]: LinkQuality[Name] };
 
-export interface Link extends LinkProperties {
+export interface NetworkLink extends LinkProperties {
   cut: boolean;
   /** Whether the link has a custom timing, which overrides the distance between its zones. */
   hasOwnTiming: boolean;
@@ -35,7 +35,7 @@ export interface Link extends LinkProperties {
  * A message on its way to `to`, which will be lost if `reason` is set. With `word`, it is a failure notice for the sender
  * and is not journaled.
  */
-export interface Flight extends Arrival {
+export interface InFlightMessage extends Arrival {
   /** The time part of `key`. */
   readonly at: Micros;
   readonly to: NodeId;
@@ -44,17 +44,17 @@ export interface Flight extends Arrival {
   readonly incarnation: number;
 }
 
-export interface Sending {
+export interface OutgoingMessage {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly at: Micros;
-  readonly message: Message;
+  readonly message: NodeMessage;
   readonly sent: RecordId;
   readonly incarnation: number;
 }
 
 /** When a message arrives or is lost. A duplicated message has a second arrival time, and a held one has none yet. */
-export interface Fate {
+export interface Delivery {
   readonly arrivesAt: Micros | null;
   readonly lostAt: Micros | null;
   readonly twinArrivesAt: Micros | null;
@@ -62,15 +62,15 @@ export interface Fate {
 }
 
 /** Selects messages to hold as soon as they are sent. A null field matches anything. */
-export interface Hold {
+export interface HoldFilter {
   readonly kind: string | null;
   readonly from: NodeId | null;
   readonly to: NodeId | null;
 }
 
 /** A held message, and how much of its travel time is left. */
-export interface Held {
-  readonly flight: Flight;
+export interface HeldMessage {
+  readonly flight: InFlightMessage;
   readonly left: Micros;
 }
 
@@ -80,10 +80,10 @@ interface Receiver {
   /** The number of messages so far. */
   count: number;
   /** Keyed by sender. */
-  readonly links: Map<NodeId, Link>;
+  readonly links: Map<NodeId, NetworkLink>;
 }
 
-const byKey = (a: Flight, b: Flight): number => compareKeys(a.key, b.key);
+const byKey = (a: InFlightMessage, b: InFlightMessage): number => compareKeys(a.key, b.key);
 
 const nextKeyOf = (receiver: Receiver, at: Micros): InputKey => [
   at,
@@ -92,12 +92,16 @@ const nextKeyOf = (receiver: Receiver, at: Micros): InputKey => [
   receiver.count++,
 ];
 
-function flightOf(sending: Sending, key: InputKey, reason: LossReason | null): Flight {
-  const { from, to, sent, message, incarnation } = sending;
+function flightOf(
+  outgoing: OutgoingMessage,
+  key: InputKey,
+  reason: LossReason | null,
+): InFlightMessage {
+  const { from, to, sent, message, incarnation } = outgoing;
   return { at: key[0], key, from, to, sent, message, reason, word: false, incarnation };
 }
 
-const copyOf = (link: Link): Link => ({
+const copyOf = (link: NetworkLink): NetworkLink => ({
   latency: link.latency,
   jitter: link.jitter,
   lossPerMillion: link.lossPerMillion,
@@ -115,12 +119,12 @@ export class Network {
   /** Cached, and reset to null whenever a link may have changed. */
   #lookahead: Micros | null = null;
   #flights = new Heap(byKey);
-  holds: Hold[] = [];
-  held: Held[] = [];
-  readonly #timing: Timing;
+  holds: HoldFilter[] = [];
+  held: HeldMessage[] = [];
+  readonly #timing: LinkTiming;
   #geography: Geography = { labels: {}, distances: [] };
 
-  constructor(seed: number, timing: Timing) {
+  constructor(seed: number, timing: LinkTiming) {
     this.#seed = seed;
     this.#timing = timing;
   }
@@ -139,17 +143,17 @@ export class Network {
         if (!link.hasOwnTiming) Object.assign(link, this.usualTiming(from, to));
   }
 
-  usualTiming(from: NodeId, to: NodeId): Timing {
+  usualTiming(from: NodeId, to: NodeId): LinkTiming {
     return linkTiming(this.#geography, from, to) ?? this.#timing;
   }
 
   /** Returns the link. Make any changes to it immediately, before `lookahead` is cached again. */
-  link(from: NodeId, to: NodeId): Link {
+  link(from: NodeId, to: NodeId): NetworkLink {
     this.#lookahead = null;
     return this.#link(from, to);
   }
 
-  #link(from: NodeId, to: NodeId): Link {
+  #link(from: NodeId, to: NodeId): NetworkLink {
     let link = this.#receiver(to).links.get(from);
     if (link === undefined) {
       const { latency, jitter } = this.usualTiming(from, to);
@@ -193,69 +197,69 @@ export class Network {
   }
 
   /** Sends a message and returns its delivery, as far as that is known now. Always draws six random numbers. */
-  send(sending: Sending): Fate {
-    const { from, to, at } = sending;
+  send(outgoing: OutgoingMessage): Delivery {
+    const { from, to, at } = outgoing;
     const receiver = this.#receiver(to);
     const link = receiver.links.get(from) ?? this.#link(from, to);
     const { rng } = link;
     const latency = between(rng, link.latency - link.jitter, link.latency + link.jitter);
     const faults = link.lossPerMillion + link.duplicatePerMillion + link.reorderPerMillion;
     if (link.cut || faults > 0 || this.holds.length > 0)
-      return this.#sendAtRisk(sending, link, latency);
+      return this.#sendAtRisk(outgoing, link, latency);
     skip(rng, 5);
     const arrivesAt = (link.lastArrival = Math.max(at + latency, link.lastArrival));
-    this.#add(flightOf(sending, nextKeyOf(receiver, arrivesAt), null));
+    this.#add(flightOf(outgoing, nextKeyOf(receiver, arrivesAt), null));
     return { arrivesAt, lostAt: null, twinArrivesAt: null, held: false };
   }
 
-  #sendAtRisk(sending: Sending, link: Link, latency: Micros): Fate {
-    const { at } = sending;
+  #sendAtRisk(outgoing: OutgoingMessage, link: NetworkLink, latency: Micros): Delivery {
+    const { at } = outgoing;
     const { rng } = link;
-    const receiver = this.#receiver(sending.to);
-    const unlucky = luck(rng, link.lossPerMillion);
+    const receiver = this.#receiver(outgoing.to);
+    const isLost = chance(rng, link.lossPerMillion);
     const share = between(rng, 30, 70);
-    const doubled = luck(rng, link.duplicatePerMillion);
-    const overtaken = luck(rng, link.reorderPerMillion);
+    const doubled = chance(rng, link.duplicatePerMillion);
+    const overtaken = chance(rng, link.reorderPerMillion);
     const later = between(rng, 0, link.latency);
-    const raft = (doubled || overtaken) && sending.message.type === 'raft';
-    const reason = link.cut ? 'cut' : unlucky ? 'chance' : null;
+    const raft = (doubled || overtaken) && outgoing.message.type === 'raft';
+    const reason = link.cut ? 'cut' : isLost ? 'chance' : null;
     if (reason !== null) {
       const lostAt = at + Math.max(1, Math.floor((latency * share) / 100));
-      this.#add(flightOf(sending, nextKeyOf(receiver, lostAt), reason));
+      this.#add(flightOf(outgoing, nextKeyOf(receiver, lostAt), reason));
       return { arrivesAt: null, lostAt, twinArrivesAt: null, held: false };
     }
-    if (this.holds.length > 0 && this.#isHeld(sending)) {
-      this.held.push({ flight: flightOf(sending, nextKeyOf(receiver, at), null), left: latency });
+    if (this.holds.length > 0 && this.#isHeld(outgoing)) {
+      this.held.push({ flight: flightOf(outgoing, nextKeyOf(receiver, at), null), left: latency });
       return { arrivesAt: null, lostAt: null, twinArrivesAt: null, held: true };
     }
     const inOrder = Math.max(at + latency, link.lastArrival);
     const arrivesAt = overtaken && raft ? inOrder + later : inOrder;
     if (arrivesAt === inOrder) link.lastArrival = arrivesAt;
-    this.#add(flightOf(sending, nextKeyOf(receiver, arrivesAt), null));
+    this.#add(flightOf(outgoing, nextKeyOf(receiver, arrivesAt), null));
     const twinArrivesAt = doubled && raft ? arrivesAt + later : null;
     if (twinArrivesAt !== null)
-      this.#add(flightOf(sending, nextKeyOf(receiver, twinArrivesAt), null));
+      this.#add(flightOf(outgoing, nextKeyOf(receiver, twinArrivesAt), null));
     return { arrivesAt, lostAt: null, twinArrivesAt, held: false };
   }
 
-  #isHeld(sending: Sending): boolean {
-    return this.holds.some((hold) => isHeldBy(hold, sending));
+  #isHeld(outgoing: OutgoingMessage): boolean {
+    return this.holds.some((hold) => isHeldBy(hold, outgoing));
   }
 
   /** Schedules the message to arrive at `at`. */
-  arriveAt(flight: Flight, at: Micros): void {
+  arriveAt(flight: InFlightMessage, at: Micros): void {
     this.#add({ ...flight, at, key: nextKeyOf(this.#receiver(flight.to), at) });
   }
 
   /** Makes the message the very next input, after everything that has already run at this instant. */
-  arriveNext(flight: Flight, now: Micros, last: InputKey | null): void {
+  arriveNext(flight: InFlightMessage, now: Micros, last: InputKey | null): void {
     const kind =
       last !== null && last[0] === now ? Math.max(last[1], KIND.message) + 1 : KIND.message + 1;
     const [, , rank, n] = nextKeyOf(this.#receiver(flight.to), now);
     this.#add({ ...flight, at: now, key: [now, kind, rank, n] });
   }
 
-  #add(flight: Flight): void {
+  #add(flight: InFlightMessage): void {
     assert(this.#flights.size < IN_FLIGHT_MAX, 'too many messages on the wires');
     this.#flights.push(flight);
   }
@@ -270,7 +274,7 @@ export class Network {
   }
 
   /** Notifies the sender of a failed send, one link latency after the failure. */
-  reportFailure(flight: Flight, at: Micros): void {
+  reportFailure(flight: InFlightMessage, at: Micros): void {
     const back = this.#link(flight.from, flight.to);
     const key = nextKeyOf(this.#receiver(flight.from), at + back.latency);
     this.#flights.push({
@@ -294,19 +298,19 @@ export class Network {
   }
 
   /** Removes and returns the messages due before `until`, in order. */
-  due(until: InputKey): readonly Flight[] {
-    let flights: readonly Flight[] = NONE;
-    while (this.hasDue(until)) flights = pushed(flights, this.#flights.pop() as Flight);
+  due(until: InputKey): readonly InFlightMessage[] {
+    let flights: readonly InFlightMessage[] = NONE;
+    while (this.hasDue(until)) flights = pushed(flights, this.#flights.pop() as InFlightMessage);
     return flights;
   }
 
   /** Removes and returns the matching messages, in key order. */
-  take(matches: (flight: Flight) => boolean): Flight[] {
+  take(matches: (flight: InFlightMessage) => boolean): InFlightMessage[] {
     return this.#flights.remove(matches).toSorted(byKey);
   }
 
   /** The messages in flight, in order. */
-  inFlight(): Flight[] {
+  inFlight(): InFlightMessage[] {
     return this.#flights.sorted();
   }
 
@@ -326,10 +330,10 @@ export class Network {
     const state = saved as unknown as {
       seed: number;
       geography: Geography;
-      receivers: [NodeId, number, [NodeId, Link][]][];
-      flights: Flight[];
-      holds: Hold[];
-      held: Held[];
+      receivers: [NodeId, number, [NodeId, NetworkLink][]][];
+      flights: InFlightMessage[];
+      holds: HoldFilter[];
+      held: HeldMessage[];
     };
     this.#lookahead = null;
     this.#seed = state.seed;
@@ -347,19 +351,22 @@ export class Network {
   }
 }
 
-export function isHeldBy(hold: Hold, on: Pick<Sending, 'from' | 'to' | 'message'>): boolean {
+export function isHeldBy(
+  hold: HoldFilter,
+  on: Pick<OutgoingMessage, 'from' | 'to' | 'message'>,
+): boolean {
   return (
-    (hold.kind === null || hold.kind === kindOf(on.message)) &&
+    (hold.kind === null || hold.kind === messageKindOf(on.message)) &&
     (hold.from === null || hold.from === on.from) &&
     (hold.to === null || hold.to === on.to)
   );
 }
 
-export const sameHold = (a: Hold, b: Hold): boolean =>
+export const sameHold = (a: HoldFilter, b: HoldFilter): boolean =>
   a.kind === b.kind && a.from === b.from && a.to === b.to;
 
 /** Returns the message's kind: raft-rs's message type, or the name of the call. */
-export function kindOf(message: Message): string {
+export function messageKindOf(message: NodeMessage): string {
   if (message.type === 'raft') return message.message.msgType;
   if (message.type === 'kv-request') return message.request.type;
   if (message.type === 'txn-request') return `kv-${message.request.type}`;
@@ -370,4 +377,4 @@ export function kindOf(message: Message): string {
  * Whether the message is part of an ordered stream whose sender notices every loss. Such messages are never randomly
  * duplicated or reordered.
  */
-export const isStreamed = (message: Message): boolean => message.type === 'snapshot-chunk';
+export const isStreamed = (message: NodeMessage): boolean => message.type === 'snapshot-chunk';

@@ -6,7 +6,7 @@ import { must } from '../base/assert.ts';
 import type { NodeId } from '../tikv/ids.ts';
 import type { SimEvent } from './event.ts';
 import { HostDied, type Hosts } from './host.ts';
-import { isBefore, type InputKey } from './key.ts';
+import { isBefore, type InputKey } from './input-key.ts';
 import { isFor, mergeResult, takeDown } from './record-step.ts';
 import type { RecordId } from './record-id.ts';
 import { newWorldNode, type Simulation, type WorldNode, type AnyCommand } from './simulation.ts';
@@ -17,21 +17,21 @@ import { withLabels } from './geography.ts';
  * nodes, each death follows as a separate command. If the host died while starting a node, that node counts as never
  * started.
  */
-export type Missed = readonly NodeId[];
+export type MissedNodes = readonly NodeId[];
 
 /** A command that goes to several nodes, or that starts nodes. */
-export interface Missable extends AnyCommand {
-  readonly missed?: Missed;
+export interface MissableCommand extends AnyCommand {
+  readonly missed?: MissedNodes;
 }
 
 /** A node's worker died on its own, or its disk refused a commit. The simulation records this command itself. */
-export interface Crash {
+export interface NodeCrash {
   readonly type: 'crash';
   readonly node: NodeId;
   readonly kept: InputKey | null;
 }
 
-type Death = Extract<SimEvent, { type: 'node/killed' }>['why'];
+type KillReason = Extract<SimEvent, { type: 'node/killed' }>['why'];
 
 /** Starts a new incarnation of the node from its disk. */
 export async function bootNode(sim: Simulation, node: WorldNode, cause: RecordId): Promise<void> {
@@ -59,9 +59,9 @@ async function bootUnlessMissed(
 ): Promise<HostDied | null> {
   const index = sim.commands.length - 1;
   const timed = must(sim.commands[index], 'a command that is carried out is recorded');
-  const command: Missable = timed.command;
+  const command: MissableCommand = timed.command;
   const missed = command.missed ?? [];
-  let met: HostDied | null = null;
+  let death: HostDied | null = null;
   if (missed.includes(node.id)) node.incarnation += 1;
   else
     try {
@@ -69,7 +69,7 @@ async function bootUnlessMissed(
       return null;
     } catch (error) {
       if (!(error instanceof HostDied)) throw error;
-      met = error;
+      death = error;
       await node.host?.stop();
       const known = { ...timed, command: { ...command, missed: [...missed, node.id] } };
       sim.commands[index] = known;
@@ -77,7 +77,7 @@ async function bootUnlessMissed(
     }
   takeDown(node, 'down');
   sim.emit({ type: 'node/killed', node: node.id, why: 'crash' }, cause);
-  return met;
+  return death;
 }
 
 /** Restarts a node that was down. Throws `HostDied`, after journaling and recording it, if the host dies immediately. */
@@ -120,7 +120,7 @@ export async function destroyNode(
 export async function killNode(
   sim: Simulation,
   node: WorldNode,
-  death: { why: Death; cause: RecordId },
+  death: { why: KillReason; cause: RecordId },
 ): Promise<void> {
   await node.host?.stop();
   takeDown(node, 'down');
@@ -136,7 +136,7 @@ export async function crash(sim: Simulation, from: InputKey, death: HostDied): P
 /** Records the crash and carries it out. With `index`, it replaces a command that the dead host never received. */
 export async function crashNode(
   sim: Simulation,
-  command: Crash,
+  command: NodeCrash,
   index = sim.commands.length,
 ): Promise<void> {
   const timed = { at: sim.now, after: sim.lastKey, command };

@@ -3,7 +3,7 @@
 // (determinism.md#node-inputs, #node-loop, #power-loss, #disk-commits, #pauses)
 
 import { assert, must } from '../base/assert.ts';
-import { newRng, Streams, type Rng } from '../base/rng.ts';
+import { newRng, RngStreams, type Rng } from '../base/rng.ts';
 import { newList, NONE, pushed } from '../base/lists.ts';
 import { clonePlain, type Plain } from '../base/plain.ts';
 import { microsOf } from '../tikv/config.ts';
@@ -27,10 +27,10 @@ import {
   setClock,
   setRate,
   steadyClock,
-  type Clock,
+  type NodeClock,
 } from './clock.ts';
 import {
-  complete,
+  completeWrite,
   dropComplete,
   faultDisk,
   newDisk,
@@ -41,7 +41,7 @@ import {
   type PendingWrite,
 } from './disk.ts';
 import type { SimEvent } from './event.ts';
-import { isBefore, KIND, keyOf, type InputKey } from './key.ts';
+import { isBefore, KIND, inputKeyOf, type InputKey } from './input-key.ts';
 import { imageDigest } from './memory-disk.ts';
 import type { Arrival, Boot, DiskBackend, RunRequest, RunResult, StepResult } from './host.ts';
 import type { RecordId } from './record-id.ts';
@@ -72,12 +72,12 @@ const newRun = (): Run => ({ steps: NONE, last: null, ops: NONE });
 
 /** The loop's state as plain data. It does not include the node itself or the contents of its disk. */
 interface LoopState {
-  clock: Clock;
+  clock: NodeClock;
   /**
    * The wall clock of a member of a PD group. Such a node uses `clock` as its monotonic clock, which can drift but
    * never jumps. On other nodes this is null, and `clock` serves both purposes.
    */
-  wall: Clock | null;
+  wall: NodeClock | null;
   /** The pending timers, sorted so that the next one to fire is last. */
   timers: Timer[];
   timersSet: number;
@@ -104,7 +104,7 @@ export class NodeLoop {
   readonly #rank: number;
   readonly #backend: DiskBackend;
   readonly #options: LoopOptions;
-  readonly #streams: Streams;
+  readonly #streams: RngStreams;
   #node: Node | null = null;
   #state: LoopState;
   #run = newRun();
@@ -119,7 +119,7 @@ export class NodeLoop {
     this.#rank = nodeRank(boot.node);
     this.#backend = backend;
     this.#options = options;
-    this.#streams = new Streams(boot.seed);
+    this.#streams = new RngStreams(boot.seed);
     const isSteady = isPdNode(boot.node) && boot.settings['pd.members'] > 1;
     this.#state = {
       clock: isSteady ? steadyClock(boot.at, boot.clock.ppm) : copyClock(boot.clock),
@@ -282,7 +282,7 @@ export class NodeLoop {
   #bootFrom(disk: DiskImage, cause: RecordId): RunResult {
     this.#node = this.#create();
     const digest = imageDigest(disk);
-    const key = keyOf(this.#boot.at, KIND.command, this.#boot.node, 0);
+    const key = inputKeyOf(this.#boot.at, KIND.command, this.#boot.node, 0);
     this.#step(key, cause, { type: 'boot', now: this.#read(key), disk });
     return Object.assign(this.#result(), { digest });
   }
@@ -327,7 +327,7 @@ export class NodeLoop {
   }
 
   #complete(key: InputKey, pending: PendingWrite): void {
-    const ops = complete(this.#state.disk, pending);
+    const ops = completeWrite(this.#state.disk, pending);
     const run = this.#run;
     for (let i = 0; i < ops.length; i++) run.ops = pushed(run.ops, ops[i]!);
     run.last = key;
@@ -369,12 +369,12 @@ export class NodeLoop {
     const finished = this.#state.finished;
     this.#state.finished = [];
     for (const pending of finished)
-      this.#persisted(keyOf(at, KIND.disk, node, pending.write.n), pending);
+      this.#persisted(inputKeyOf(at, KIND.disk, node, pending.write.n), pending);
     const { timers } = this.#state;
     for (let timer = timers.at(-1); timer !== undefined && timer.due <= at; timer = timers.at(-1))
-      this.#fire(keyOf(at, KIND.timer, node, timer.n), timer);
+      this.#fire(inputKeyOf(at, KIND.timer, node, timer.n), timer);
     for (const arrival of arrivals)
-      this.#arrive(keyOf(at, KIND.message, node, arrival.key[3]), arrival);
+      this.#arrive(inputKeyOf(at, KIND.message, node, arrival.key[3]), arrival);
   }
 
   /** Gives the node one input, and reports everything that results as one step. */
@@ -406,14 +406,14 @@ export class NodeLoop {
       // Each new timer and disk write remembers the journal record that caused it. That is the first record that this
       // input produces or, if it produces none, the record that caused the input.
       const silent = records === 0 && !writes.some(isSynced);
-      const told = silent ? cause : { node: this.#boot.node, n: firstRecord };
+      const stepCause = silent ? cause : { node: this.#boot.node, n: firstRecord };
       for (let i = 0; i < writes.length; i++) {
-        const pending = submit(this.#state.disk, writes[i] as DiskWrite, key[0], told);
+        const pending = submit(this.#state.disk, writes[i] as DiskWrite, key[0], stepCause);
         this.#ownAt = Math.min(this.#ownAt, pending.dueAt);
         if (pending.write.sync) started = pushed(started, startOf(pending));
       }
       for (let i = 0; i < timers.length; i++)
-        this.#setTimer(key[0], timers[i] as TimerRequest, told);
+        this.#setTimer(key[0], timers[i] as TimerRequest, stepCause);
     }
     if (records + started.length === 0) return;
     this.#state.nextRecord += records + started.length;

@@ -3,8 +3,8 @@
 // field of a packed event does not compile until `unpack` restores it, or `fits` sends it as JSON and `PackedFields`
 // omits it.
 
-import type { RequiredField, Whole } from '../base/all-fields.ts';
-import { interned } from '../base/remember.ts';
+import type { RequiredField, DeepRequired } from '../base/all-fields.ts';
+import { interned } from '../base/memoize.ts';
 import type { RecordId } from './record-id.ts';
 import type { JournalRecord, LoomEvent } from './record.ts';
 import type { NodeId } from '../tikv/ids.ts';
@@ -19,7 +19,7 @@ type Message = Envelope['message'];
 type UsualEnvelope = Omit<Usual<Envelope>, 'message'> & { readonly message: Usual<Message> };
 
 /** The fields that an event's codec must carry: all except those for which it falls back to JSON. */
-type Carried<Event> =
+type PackedFields<Event> =
   Event extends Of<'network/sent'>
     ? Omit<Event, 'message'> & { readonly message: UsualEnvelope }
     : Event extends Of<'raftstore/applied'>
@@ -27,7 +27,7 @@ type Carried<Event> =
       : Event;
 
 /** Packs and unpacks the events of one type. */
-interface Form<Event extends LoomEvent, Restored = Whole<Carried<Event>>> {
+interface EventCodec<Event extends LoomEvent, Restored = DeepRequired<PackedFields<Event>>> {
   /** Returns false if the event has fields that the codec does not carry, in which case it is sent as JSON. */
   readonly fits?: (event: Event, record: JournalRecord) => boolean;
   readonly pack: (out: Packer, event: Event) => void;
@@ -60,7 +60,7 @@ function packMessage(out: Packer, m: Message): void {
   out.int(m.index).list(m.entries, packShared).int(m.commit);
 }
 
-function unpackMessage(from: Unpacker): Whole<Usual<Message>> {
+function unpackMessage(from: Unpacker): DeepRequired<Usual<Message>> {
   if (from.flag()) return from.part();
   return {
     msgType: from.part(),
@@ -85,7 +85,7 @@ const PERSISTED = {
   }),
 };
 
-const FORMS: { readonly [Event in LoomEvent as Event['type']]?: Form<Event> } = {
+const CODECS: { readonly [Event in LoomEvent as Event['type']]?: EventCodec<Event> } = {
   'network/sent': {
     fits: ({ from, message, arrivesAt, lostAt }, { id }) =>
       from === id.node &&
@@ -120,7 +120,7 @@ const FORMS: { readonly [Event in LoomEvent as Event['type']]?: Form<Event> } = 
     pack: (out, e) => out.shared(e.to),
     unpack: (from, type, _node, cause) => ({
       type,
-      sent: cause as Whole<RecordId>,
+      sent: cause as DeepRequired<RecordId>,
       to: from.part(),
     }),
   },
@@ -220,11 +220,11 @@ const FORMS: { readonly [Event in LoomEvent as Event['type']]?: Form<Event> } = 
   },
 };
 
-const NUMBERED = Object.entries(FORMS).map(([type, form], number) => {
-  const { fits, pack, unpack } = form as Form<LoomEvent, LoomEvent>;
+const NUMBERED = Object.entries(CODECS).map(([type, codec], number) => {
+  const { fits, pack, unpack } = codec as EventCodec<LoomEvent, LoomEvent>;
   return { type: type as LoomEvent['type'], number, fits, pack, unpack };
 });
-const BY_TYPE = new Map(NUMBERED.map((form) => [form.type, form]));
+const BY_TYPE = new Map(NUMBERED.map((codec) => [codec.type, codec]));
 const AS_JSON = NUMBERED.length;
 const WITH_MARK = AS_JSON + 1;
 
@@ -245,11 +245,11 @@ export function packRecords(records: readonly JournalRecord[]): Packed {
     else if (cause === null) out.int(NO_CAUSE);
     else out.int(cause.n).shared(cause.node);
     before = cause;
-    const form = BY_TYPE.get(event.type);
+    const codec = BY_TYPE.get(event.type);
     if (mark !== undefined) out.int(WITH_MARK).part(event).part(mark);
-    else if (form === undefined || form.fits?.(event, record) === false)
+    else if (codec === undefined || codec.fits?.(event, record) === false)
       out.int(AS_JSON).part(event);
-    else form.pack(out.int(form.number), event);
+    else codec.pack(out.int(codec.number), event);
   }
   return out.finish();
 }
@@ -262,13 +262,13 @@ export function unpackRecords(packed: Packed): JournalRecord[] {
   let cause: RecordId | null = null;
   for (let n = first; n < end; n++) {
     const at = from.int();
-    const id: Whole<RecordId> = { node: from.part(), n: from.int() };
+    const id: DeepRequired<RecordId> = { node: from.part(), n: from.int() };
     const causeN = from.int();
     if (causeN !== SAME_CAUSE)
       cause = causeN === NO_CAUSE ? null : { node: from.part(), n: causeN };
     const number = from.int();
-    const form = NUMBERED[number];
-    const event = form?.unpack(from, form.type, id.node, cause) ?? fromJson(from.part());
+    const codec = NUMBERED[number];
+    const event = codec?.unpack(from, codec.type, id.node, cause) ?? fromJson(from.part());
     const record = { n, at, id, cause, event } satisfies Required<Omit<JournalRecord, 'mark'>>;
     records.push(number === WITH_MARK ? { ...record, mark: from.part() } : record);
   }

@@ -2,7 +2,7 @@
 // order in which they were written.
 
 import { NONE, pushed } from '../base/lists.ts';
-import { interned } from '../base/remember.ts';
+import { interned } from '../base/memoize.ts';
 
 export interface Packed {
   readonly words: Int32Array;

@@ -6,9 +6,9 @@
 import { must } from '../base/assert.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { Command } from './command.ts';
-import type { Refusal } from './commands/refusal.ts';
+import type { CommandRefusal } from './commands/refusal.ts';
 import { Conductor } from './conductor.ts';
-import { compareKeys, justAfter, startOf, type InputKey } from './key.ts';
+import { compareKeys, justAfter, startOf, type InputKey } from './input-key.ts';
 import { ownPartOf, actionAround } from './mark.ts';
 import { memoryHosts } from './memory-hosts.ts';
 import { planOf, type Recording, type TimedCommand } from './recording.ts';
@@ -18,25 +18,25 @@ import { runBefore, type ReplayOptions } from './replay.ts';
  * One change to a recording. `index` is zero-based. A moved or added command goes after the others at its instant.
  * Removing a command removes its whole action, and moving one moves the action without its setup.
  */
-export type Edit =
+export type RecordingEdit =
   | { readonly type: 'remove'; readonly index: number }
   | { readonly type: 'move'; readonly index: number; readonly at: Micros }
   | { readonly type: 'add'; readonly command: Command; readonly at: Micros };
 
 /** A command that the cluster refused during the rebase. */
-export interface Dropped {
+export interface DroppedCommand {
   /** The command's index in the original recording, or null if the edit added it. */
   readonly index: number | null;
   readonly at: Micros;
   readonly command: Command;
-  readonly refusal: Refusal;
+  readonly refusal: CommandRefusal;
 }
 
-export interface Rebased {
+export interface RebaseResult {
   /** The accepted commands, anchored to the inputs of the new history. It replays to `hash`. */
   readonly recording: Recording;
   readonly hash: string;
-  readonly dropped: readonly Dropped[];
+  readonly dropped: readonly DroppedCommand[];
   /** Whether every command, and the end, followed the same input as in the original. */
   readonly fits: boolean;
   /** The cluster at the end of the new history. */
@@ -45,15 +45,15 @@ export interface Rebased {
 
 export interface RebaseOptions extends Partial<Omit<ReplayOptions, 'until'>> {
   /** Called just before each command is issued. */
-  readonly onGiving?: (index: Dropped['index']) => void;
+  readonly onGiving?: (index: DroppedCommand['index']) => void;
 }
 
 /** The fields that show whether a history matches the recorded one. */
-export type Fitted = Pick<Rebased, 'hash' | 'dropped' | 'fits'>;
+export type RebaseCheck = Pick<RebaseResult, 'hash' | 'dropped' | 'fits'>;
 
 /** The position of a command, or of the end, in a history. */
-export type Place = Pick<TimedCommand, 'at' | 'after'>;
-type Numbered = TimedCommand & Pick<Dropped, 'index'>;
+export type HistoryPosition = Pick<TimedCommand, 'at' | 'after'>;
+type IndexedCommand = TimedCommand & Pick<DroppedCommand, 'index'>;
 
 /**
  * Runs the recording to its end with `edit` applied. If the recording matches this engine, the journal is unchanged up to
@@ -61,9 +61,9 @@ type Numbered = TimedCommand & Pick<Dropped, 'index'>;
  */
 export async function rebase(
   recording: Recording,
-  edit: Edit | null = null,
+  edit: RecordingEdit | null = null,
   options: RebaseOptions = {},
-): Promise<Rebased> {
+): Promise<RebaseResult> {
   const { hosts = memoryHosts({ images: recording.base ?? [] }) } = options;
   const conductor = await Conductor.start({ ...options, hosts, ...planOf(recording) });
   return rebaseOn(conductor, recording, edit, options);
@@ -73,14 +73,14 @@ export async function rebase(
 export async function rebaseOn(
   conductor: Conductor,
   recording: Recording,
-  edit: Edit | null,
+  edit: RecordingEdit | null,
   { onProgress, onGiving }: Pick<RebaseOptions, 'onProgress' | 'onGiving'>,
-): Promise<Rebased> {
+): Promise<RebaseResult> {
   const before = conductor.commands.length;
   const commands = edited(recording.commands, edit);
-  const dropped: Dropped[] = [];
+  const dropped: DroppedCommand[] = [];
   let fits = true;
-  const goTo = async (place: Place, done: number): Promise<void> => {
+  const goTo = async (place: HistoryPosition, done: number): Promise<void> => {
     await runBefore(conductor, keyAt(place), (at) => onProgress?.({ commands: done, at }));
     if (!arriveAt(conductor, place)) fits = false;
   };
@@ -88,8 +88,8 @@ export async function rebaseOn(
     if (done < before) continue;
     await goTo({ at, after }, done);
     onGiving?.(index);
-    const given = await conductor.give(command, { mark });
-    if (!given.ok) dropped.push({ index, at, command, refusal: given.refusal });
+    const result = await conductor.give(command, { mark });
+    if (!result.ok) dropped.push({ index, at, command, refusal: result.refusal });
     await onProgress?.({ commands: done + 1, at });
   }
   if (recording.end !== null) await goTo(recording.end, commands.length);
@@ -100,18 +100,18 @@ export async function rebaseOn(
  * Returns the key before which all inputs must run. The anchor (`after`) only decides among inputs at the command's own
  * instant. In the original history, no input lies between the anchor and that instant, so this is exact.
  */
-export const keyAt = ({ at, after }: Place): InputKey =>
+export const keyAt = ({ at, after }: HistoryPosition): InputKey =>
   after?.[0] === at ? justAfter(after) : startOf(at);
 
 /** Moves the clock to a position whose inputs have run. Returns true if the last input was its anchor, or it has none. */
-export function arriveAt(conductor: Conductor, { at, after }: Place): boolean {
+export function arriveAt(conductor: Conductor, { at, after }: HistoryPosition): boolean {
   conductor.moveTo(at);
   const last = conductor.stand.after;
   return after === null || (last !== null && compareKeys(last, after) === 0);
 }
 
-function edited(original: readonly TimedCommand[], edit: Edit | null): Numbered[] {
-  const commands = original.map((timed, index): Numbered => ({ ...timed, index }));
+function edited(original: readonly TimedCommand[], edit: RecordingEdit | null): IndexedCommand[] {
+  const commands = original.map((timed, index): IndexedCommand => ({ ...timed, index }));
   if (edit === null) return commands;
   if (edit.type === 'add')
     return inserted(commands, edit.at, [{ ...edit, after: null, index: null }]);
@@ -123,7 +123,7 @@ function edited(original: readonly TimedCommand[], edit: Edit | null): Numbered[
   const part = ownPartOf(commands, edit.index);
   const moved = commands
     .filter((_, index) => part.includes(index))
-    .map(({ command, index, mark }, i): Numbered => {
+    .map(({ command, index, mark }, i): IndexedCommand => {
       const { continues: _, ...first } = mark ?? {};
       const timed = { at: edit.at, after: null, command: withoutKeys(command), index };
       return mark === undefined ? timed : { ...timed, mark: i === 0 ? first : mark };
@@ -133,10 +133,10 @@ function edited(original: readonly TimedCommand[], edit: Edit | null): Numbered[
 }
 
 function inserted(
-  commands: readonly Numbered[],
+  commands: readonly IndexedCommand[],
   time: Micros,
-  added: readonly Numbered[],
-): Numbered[] {
+  added: readonly IndexedCommand[],
+): IndexedCommand[] {
   const before = commands.filter(({ at }) => at <= time);
   return [...before, ...added, ...commands.slice(before.length)];
 }

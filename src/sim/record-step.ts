@@ -5,9 +5,9 @@ import { assert } from '../base/assert.ts';
 import { isPdNode } from '../tikv/ids.ts';
 import type { LossReason } from './event.ts';
 import type { RunResult, StepResult } from './host.ts';
-import { isStreamed, type Flight } from './network.ts';
+import { isStreamed, type InFlightMessage } from './network.ts';
 import type { RecordId } from './record-id.ts';
-import type { NodeStatus } from './commands/refusing.ts';
+import type { SimNodeStatus } from './commands/validation.ts';
 import type { Simulation, WorldNode } from './simulation.ts';
 import { withStore } from './geography.ts';
 
@@ -38,10 +38,10 @@ export function mergeStep(sim: Simulation, node: WorldNode, step: StepResult): v
     const { to, message } = messages[i]!;
     const sent: RecordId = { node: from, n: n++ };
     const { incarnation } = node;
-    const fate = sim.network.send({ from, to, at, message, sent, incarnation });
-    const { arrivesAt, lostAt, twinArrivesAt, held } = fate;
-    const told = { type: 'network/sent', from, to, message, arrivesAt, lostAt } as const;
-    journal.append(at, sent, cause, told);
+    const delivery = sim.network.send({ from, to, at, message, sent, incarnation });
+    const { arrivesAt, lostAt, twinArrivesAt, held } = delivery;
+    const sentEvent = { type: 'network/sent', from, to, message, arrivesAt, lostAt } as const;
+    journal.append(at, sent, cause, sentEvent);
     if (held) sim.emit({ type: 'network/held', sent, to }, sent, at);
     if (twinArrivesAt === null) continue;
     sim.emit({ type: 'network/duplicated', sent, to, arrivesAt: twinArrivesAt }, sent, at);
@@ -76,7 +76,7 @@ export function mergeEnd(
 }
 
 /** Clears the node's in-memory state. */
-export function takeDown(node: WorldNode, status: NodeStatus): void {
+export function takeDown(node: WorldNode, status: SimNodeStatus): void {
   node.status = status;
   node.host = null;
   node.next = null;
@@ -85,7 +85,7 @@ export function takeDown(node: WorldNode, status: NodeStatus): void {
 }
 
 /** A message arrives, or reaches the point at which it is lost. */
-export function mergeFlight(sim: Simulation, flight: Flight): void {
+export function mergeFlight(sim: Simulation, flight: InFlightMessage): void {
   sim.ranTo(flight.key);
   const at = flight.key[0];
   if (flight.reason !== null) return lose(sim, flight, { at, reason: flight.reason });
@@ -107,14 +107,14 @@ export function mergeFlight(sim: Simulation, flight: Flight): void {
 }
 
 /** Whether the message is for this node. A failure notice is only for the incarnation that sent the message. */
-export function isFor(node: WorldNode, flight: Flight): boolean {
+export function isFor(node: WorldNode, flight: InFlightMessage): boolean {
   return flight.to === node.id && (!flight.word || flight.incarnation === node.incarnation);
 }
 
 /** Drops a message. If the transport can detect the loss, the sender is notified one latency later. */
 export function lose(
   sim: Simulation,
-  flight: Flight,
+  flight: InFlightMessage,
   end: { at: number; reason: LossReason },
 ): void {
   const { at, reason } = end;

@@ -4,15 +4,15 @@ import type { Micros, NodeId } from '../tikv/ids.ts';
 import type { DiskImage } from '../tikv/node/node.ts';
 import type { ClusterConfig } from './cluster-config.ts';
 import type { Command } from './command.ts';
-import type { InputKey } from './key.ts';
+import type { InputKey } from './input-key.ts';
 import { isSetup, type Marked } from './mark.ts';
-import type { Timed } from './simulation.ts';
+import type { AnchoredCommand } from './simulation.ts';
 
 /** Virtual time ends after 300 days. Soon after that, PD's timestamps (milliseconds · 2^18) would lose precision. */
 export const TIME_MAX: Micros = 300 * 86_400_000_000;
 export const SEED_MAX = 2 ** 32 - 1;
 
-export type TimedCommand = Timed<Command>;
+export type TimedCommand = AnchoredCommand<Command>;
 
 export const RECORDING_FORMAT = 'loom-recording/1';
 
@@ -31,10 +31,10 @@ export interface Recording {
 }
 
 /** Everything needed to start a cluster. */
-export type Plan = Pick<Recording, 'edition' | 'seed' | 'cluster' | 'base'>;
+export type ClusterStart = Pick<Recording, 'edition' | 'seed' | 'cluster' | 'base'>;
 
 /** Extracts the starting configuration from a recording. */
-export const planOf = ({ edition, seed, cluster, base }: Plan): Plan => ({
+export const planOf = ({ edition, seed, cluster, base }: ClusterStart): ClusterStart => ({
   edition,
   seed,
   cluster,
@@ -42,11 +42,11 @@ export const planOf = ({ edition, seed, cluster, base }: Plan): Plan => ({
 });
 
 /** Returns the commands that define an action, without its setup or the begin and commit around a write. */
-export function askedIn<Each extends Pick<TimedCommand, 'command'> & Marked>(
+export function mainCommandsOf<Each extends Pick<TimedCommand, 'command'> & Marked>(
   action: readonly Each[],
 ): readonly Each[] {
   const isFrame = ({ command }: Each): boolean =>
     command.type === 'request' && ['begin', 'commit'].includes(command.request.type);
-  const asked = action.filter((each) => !isSetup(each) && !isFrame(each));
-  return asked.length > 0 ? asked : action;
+  const main = action.filter((each) => !isSetup(each) && !isFrame(each));
+  return main.length > 0 ? main : action;
 }

@@ -16,7 +16,7 @@ const put = (value: string): Command => ({
 });
 
 /** Records a run with faults and writes. Some share an instant, and some fall between the inputs of one instant. */
-async function lived(): Promise<{ recording: Recording; records: JournalRecord[] }> {
+async function recordRun(): Promise<{ recording: Recording; records: JournalRecord[] }> {
   const records: JournalRecord[] = [];
   const conductor = await Conductor.start({
     seed: 7,
@@ -50,7 +50,7 @@ function hashAfter(records: readonly JournalRecord[], count: number): string {
 const hosts = () => memoryHosts();
 
 describe('a recording is run again up to a past moment', async () => {
-  const { recording, records } = await lived();
+  const { recording, records } = await recordRun();
 
   test('by records: the hash is that of the records up to there; an input is not torn apart', async () => {
     for (let count = 1; count <= records.length; count += 61) {
@@ -97,7 +97,7 @@ describe('a recording is run again up to a past moment', async () => {
 });
 
 test('a command or an end that other inputs come before is refused by name', async () => {
-  const { recording } = await lived();
+  const { recording } = await recordRun();
   const late = (timed: TimedCommand) => ({ ...timed, at: timed.at + 500_000 });
   const commands = recording.commands.map((timed, i, all) =>
     i === all.length - 1 ? late(timed) : timed,

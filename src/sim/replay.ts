@@ -2,12 +2,12 @@
 
 import type { Micros } from '../tikv/ids.ts';
 import type { Command } from './command.ts';
-import type { Refusal } from './commands/refusal.ts';
+import type { CommandRefusal } from './commands/refusal.ts';
 import { Conductor, type ConductorOptions } from './conductor.ts';
-import { compareKeys, justAfter, startOf, type InputKey } from './key.ts';
-import { planOf, type Plan, type Recording, type TimedCommand } from './recording.ts';
+import { compareKeys, justAfter, startOf, type InputKey } from './input-key.ts';
+import { planOf, type ClusterStart, type Recording, type TimedCommand } from './recording.ts';
 
-export interface ReplayOptions extends Omit<ConductorOptions, keyof Plan> {
+export interface ReplayOptions extends Omit<ConductorOptions, keyof ClusterStart> {
   /** Stop before this key instead of at the recording's end. Later commands are left out. */
   readonly until?: InputKey;
   /** Called periodically with the number of commands done and the time reached. It may yield the thread. */
@@ -15,7 +15,7 @@ export interface ReplayOptions extends Omit<ConductorOptions, keyof Plan> {
 }
 
 /** The virtual time between two calls of `onProgress`. */
-const STRETCH = 1_000_000;
+const PROGRESS_INTERVAL = 1_000_000;
 
 /** Identifies a recording's command. `number` starts at 1, because it is shown to users. */
 interface Numbered {
@@ -24,18 +24,18 @@ interface Numbered {
 }
 
 /** The ways in which a recording can fail to replay. The messages are written in `projections`. */
-export type Misfit =
+export type ReplayMismatch =
   | ({ readonly kind: 'differs-before-command' } & Numbered)
-  | ({ readonly kind: 'command-refused'; readonly refusal: Refusal } & Numbered)
+  | ({ readonly kind: 'command-refused'; readonly refusal: CommandRefusal } & Numbered)
   | { readonly kind: 'differs-before-end' | 'history-differs' }
   | { readonly kind: 'engine-failed'; readonly error: string };
 
 /** The recording was made by another engine, or changed by hand. */
 export class ReplayRefused extends Error {
   override readonly name = 'ReplayRefused';
-  readonly misfit: Misfit;
+  readonly misfit: ReplayMismatch;
 
-  constructor(misfit: Misfit) {
+  constructor(misfit: ReplayMismatch) {
     super(`The recording does not replay: ${JSON.stringify(misfit)}`);
     this.misfit = misfit;
   }
@@ -62,15 +62,15 @@ export async function replayOn(
     runBefore(conductor, to, (at) => onProgress?.({ commands, at }));
   for (const [i, timed] of recording.commands.entries()) {
     if (i < done) continue;
-    const stand = timed.after === null ? startOf(timed.at) : justAfter(timed.after);
-    if (until !== undefined && compareKeys(stand, until) > 0) break;
-    await run(stand, i);
+    const position = timed.after === null ? startOf(timed.at) : justAfter(timed.after);
+    if (until !== undefined && compareKeys(position, until) > 0) break;
+    await run(position, i);
     moveOn(conductor, timed.at, {
       kind: 'differs-before-command',
       number: i + 1,
       type: timed.command.type,
     });
-    await giveAgain(conductor, timed, i + 1);
+    await reissue(conductor, timed, i + 1);
     await onProgress?.({ commands: i + 1, at: timed.at });
   }
   if (until !== undefined) await run(until, recording.commands.length);
@@ -87,34 +87,34 @@ export async function replayOn(
 export async function runBefore(
   conductor: Conductor,
   to: InputKey,
-  onStretch: (at: Micros) => void | Promise<void>,
+  onInterval: (at: Micros) => void | Promise<void>,
 ): Promise<void> {
   for (;;) {
-    const stop = startOf((conductor.nextAt() ?? to[0]) + STRETCH);
+    const stop = startOf((conductor.nextAt() ?? to[0]) + PROGRESS_INTERVAL);
     if (compareKeys(stop, to) >= 0) return conductor.advanceBefore(to);
     await conductor.advanceBefore(stop);
-    await onStretch(stop[0]);
+    await onInterval(stop[0]);
   }
 }
 
 /** Moves the clock to `at`, or throws `otherwise` if an input is due earlier. */
-function moveOn(conductor: Conductor, at: Micros, otherwise: Misfit): void {
+function moveOn(conductor: Conductor, at: Micros, otherwise: ReplayMismatch): void {
   if ((conductor.nextAt() ?? Infinity) < at) throw new ReplayRefused(otherwise);
   conductor.moveTo(at);
 }
 
-async function giveAgain(
+async function reissue(
   conductor: Conductor,
   { command, mark }: TimedCommand,
   number: number,
 ): Promise<void> {
-  const given = await conductor.give(command, { mark });
-  if (!given.ok)
+  const result = await conductor.give(command, { mark });
+  if (!result.ok)
     throw new ReplayRefused({
       kind: 'command-refused',
       number,
       type: command.type,
-      refusal: given.refusal,
+      refusal: result.refusal,
     });
 }
 
@@ -148,10 +148,10 @@ export async function replayOnTo(
 ): Promise<void> {
   await replayBefore(conductor, recording, records === null ? at + 1 : at, options);
   if (records !== null) {
-    const then = recording.commands
+    const due = recording.commands
       .slice(conductor.commands.length)
       .filter((timed) => timed.at === at);
-    while (conductor.records < records && (await oneMore(conductor, then, at)));
+    while (conductor.records < records && (await runNext(conductor, due, at)));
   }
   conductor.moveTo(at);
 }
@@ -169,16 +169,16 @@ export function replayBefore(
 }
 
 /** Runs this instant's next command or input, whichever comes first. Returns false if none is left. */
-async function oneMore(conductor: Conductor, then: TimedCommand[], at: Micros): Promise<boolean> {
-  const [next] = then;
+async function runNext(conductor: Conductor, due: TimedCommand[], at: Micros): Promise<boolean> {
+  const [next] = due;
   const after = conductor.recording().end?.after ?? null;
   const isDue =
     next !== undefined &&
     (next.after === null || (after !== null && compareKeys(next.after, after) <= 0));
   if (isDue) {
-    then.shift();
+    due.shift();
     conductor.moveTo(at);
-    await giveAgain(conductor, next, conductor.recording().commands.length + 1);
+    await reissue(conductor, next, conductor.recording().commands.length + 1);
     return true;
   }
   return conductor.nextAt() === at && conductor.step();

@@ -4,22 +4,22 @@
 import type { Mark } from './mark.ts';
 import { assert, AssertionFailed } from '../base/assert.ts';
 import { newList } from '../base/lists.ts';
-import { interned } from '../base/remember.ts';
+import { interned } from '../base/memoize.ts';
 import { microsOf, settingsFrom, type Settings } from '../tikv/config.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 import { lackedBy } from '../tikv/node/all-rules.ts';
 import { nodeRank, PD_NODE, pdNodes, storeNode, type Micros, type NodeId } from '../tikv/ids.ts';
 import { writtenEntry } from '../tikv/rules/written-rules.ts';
-import { newClock, type Clock } from './clock.ts';
+import { newClock, type NodeClock } from './clock.ts';
 import { STORES_AT_START, type ClusterConfig } from './cluster-config.ts';
 import type { DiskFault } from './disk.ts';
 import type { EventOf } from './event.ts';
 import { Journal } from './journal.ts';
-import { isBefore, type InputKey } from './key.ts';
+import { isBefore, type InputKey } from './input-key.ts';
 import type { Boot, Hosts, NodeHost } from './host.ts';
-import { Network, type Flight } from './network.ts';
+import { Network, type InFlightMessage } from './network.ts';
 import { sameId, WORLD, type RecordId } from './record-id.ts';
-import type { NodeStatus, NodeStatuses, Refusing } from './commands/refusing.ts';
+import type { SimNodeStatus, NodeStatuses, ValidationContext } from './commands/validation.ts';
 import type { StoreLabel } from '../tikv/pd/message.ts';
 import { spreadOver, type Geography } from './geography.ts';
 
@@ -28,14 +28,14 @@ export interface WorldNode {
   readonly id: NodeId;
   /** The location labels, such as the zone, that the node is given when it starts. */
   labels: readonly StoreLabel[];
-  status: NodeStatus;
+  status: SimNodeStatus;
   host: NodeHost | null;
   /** `incarnation` counts the node's starts. `generation` identifies its disk, and increases when the disk is wiped. */
   incarnation: number;
   generation: number;
   nextRecord: number;
   /** The clock's skew and the disk's fault are set by commands, and persist when the node restarts. */
-  clock: Clock;
+  clock: NodeClock;
   diskFault: DiskFault;
   /** The number of commands that the node has received. */
   commands: number;
@@ -43,7 +43,7 @@ export interface WorldNode {
   /** Whether the node is the leader of a PD group. */
   leadsPd: boolean;
   /** The messages that arrived while the node was paused. */
-  waiting: Flight[];
+  waiting: InFlightMessage[];
 }
 
 /** The base type of all commands. `Simulation` only records commands, so it needs nothing but their `type`. */
@@ -55,7 +55,7 @@ export interface AnyCommand {
  * A recorded command. `after` identifies the last input, such as a message or a timer, that was handled before it, or is
  * null if there was none. A replay runs up to that input and then issues the command.
  */
-export interface Timed<C> {
+export interface AnchoredCommand<C> {
   readonly at: Micros;
   readonly after: InputKey | null;
   readonly command: C;
@@ -77,7 +77,7 @@ export interface SimulationOptions<C> {
    * Called before a command is carried out, with the command's position in the recording. The simulation awaits the
    * result, so the callback can make the command durable first. (determinism.md#write-ahead)
    */
-  beforeCommand?(timed: Timed<C>, index: number): void | Promise<void>;
+  beforeCommand?(timed: AnchoredCommand<C>, index: number): void | Promise<void>;
 }
 
 export class Simulation<C extends AnyCommand = AnyCommand> {
@@ -87,7 +87,7 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
   /** The values of `nodes` as an array, for fast iteration in hot loops. */
   nodeList: readonly WorldNode[] = [];
   hosts: Hosts;
-  commands = newList<Timed<C>>();
+  commands = newList<AnchoredCommand<C>>();
   /** The current settings, including changes made by commands. */
   settings: Settings;
   broken: readonly string[];
@@ -187,7 +187,7 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
   }
 
   /** Returns the state that is used to decide whether a command must be refused. */
-  refusing(): Refusing {
+  refusing(): ValidationContext {
     const { network } = this;
     return {
       statuses: this.statuses(),

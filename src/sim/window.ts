@@ -5,14 +5,14 @@ import { assert } from '../base/assert.ts';
 import { NONE, pushed } from '../base/lists.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { HostDied, type Arrival, type RunResult, type StepResult } from './host.ts';
-import { isBefore, justAfter, KIND, type InputKey } from './key.ts';
+import { isBefore, justAfter, KIND, type InputKey } from './input-key.ts';
 import { crash } from './node-lifecycle.ts';
 import { isFor, mergeFlight, mergeEnd, mergeResult, mergeStep } from './record-step.ts';
-import type { Flight } from './network.ts';
+import type { InFlightMessage } from './network.ts';
 import type { Simulation, WorldNode } from './simulation.ts';
 
 /** A node's result, and how many of its steps have been merged. Its `end`, if any, comes after the last step. */
-interface Answer {
+interface NodeResult {
   readonly node: WorldNode;
   readonly result: RunResult;
   merged: number;
@@ -24,8 +24,8 @@ interface Answer {
 interface Window {
   readonly from: InputKey;
   readonly until: InputKey;
-  readonly flights: readonly Flight[];
-  answers: readonly Answer[];
+  readonly flights: readonly InFlightMessage[];
+  answers: readonly NodeResult[];
   died: readonly HostDied[];
 }
 
@@ -40,7 +40,7 @@ export function runWindow(sim: Simulation, from: InputKey, until: InputKey): Pro
   for (const node of sim.nodeList) {
     const arrivals = arrivalsOf(node, flights);
     if (arrivals.length === 0 && (node.next === null || !isBefore(node.next, until))) continue;
-    const asked = ask(node, window, arrivals);
+    const asked = runNode(node, window, arrivals);
     if (asked !== null) running = pushed(running, asked);
   }
   if (running.length + window.died.length > 0) return mergeLater(sim, window, running);
@@ -67,18 +67,22 @@ async function mergeLater(
   merge(sim, window);
 }
 
-function arrivalsOf(node: WorldNode, flights: readonly Flight[]): readonly Arrival[] {
+function arrivalsOf(node: WorldNode, flights: readonly InFlightMessage[]): readonly Arrival[] {
   let arrivals: readonly Arrival[] = NONE;
   if (node.status !== 'up') return arrivals;
   for (let i = 0; i < flights.length; i++) {
-    const flight = flights[i] as Flight;
+    const flight = flights[i] as InFlightMessage;
     if (isFor(node, flight) && flight.reason === null) arrivals = pushed(arrivals, flight);
   }
   return arrivals;
 }
 
 /** Runs one node's part of the window. Returns null if the node finished synchronously. */
-function ask(node: WorldNode, window: Window, arrivals: readonly Arrival[]): Promise<void> | null {
+function runNode(
+  node: WorldNode,
+  window: Window,
+  arrivals: readonly Arrival[],
+): Promise<void> | null {
   if (node.host === null) return null;
   const { from, until } = window;
   try {
@@ -119,7 +123,7 @@ function merge(sim: Simulation, { flights, until, answers }: Window): void {
     const first = earliest(answers);
     const key = first?.next ?? until;
     for (; landed < flights.length; landed++) {
-      const flight = flights[landed] as Flight;
+      const flight = flights[landed] as InFlightMessage;
       if (flight.key !== key && isBefore(key, flight.key)) break;
       if (network.hasDue(flight.key)) loseBefore(sim, flight.key);
       mergeFlight(sim, flight);
@@ -130,11 +134,11 @@ function merge(sim: Simulation, { flights, until, answers }: Window): void {
   }
 }
 
-function earliest(answers: readonly Answer[]): Answer | null {
+function earliest(answers: readonly NodeResult[]): NodeResult | null {
   if (answers.length === 0) return null;
-  let first = answers[0] as Answer;
+  let first = answers[0] as NodeResult;
   for (let i = 1; i < answers.length; i++) {
-    const other = answers[i] as Answer;
+    const other = answers[i] as NodeResult;
     if (other.at > first.at || other.next === first.next) continue;
     if (other.at < first.at || isBefore(other.next, first.next)) first = other;
   }
@@ -146,7 +150,7 @@ function keyAt({ steps, end }: RunResult, merged: number, until: InputKey): Inpu
   return merged === steps.length && end !== null ? end.key : until;
 }
 
-function mergeNext(sim: Simulation, answer: Answer, until: InputKey): void {
+function mergeNext(sim: Simulation, answer: NodeResult, until: InputKey): void {
   const { node, result } = answer;
   const step = result.steps[answer.merged++];
   answer.next = keyAt(result, answer.merged, until);

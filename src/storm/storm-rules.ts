@@ -9,9 +9,9 @@ import * as forcedLeaderRules from '../tikv/raftstore/forced-leader-rules.ts';
 import * as mergeRules from '../tikv/raftstore/merge-rules.ts';
 import type { AnyRule } from '../tikv/rules/rule.ts';
 import { runLostMajority } from './lost-majority/lost-majority.ts';
-import type { Twist } from './lost-majority/twists.ts';
-import { STORES_IN_TURN, type Profile } from './profiles/profiles.ts';
-import { runToBreach } from './profiles/kinds.ts';
+import type { StagedLoss } from './lost-majority/staged-losses.ts';
+import { STORES_IN_TURN, type StormProfile } from './profiles/profiles.ts';
+import { runToViolation } from './profiles/kinds.ts';
 import type { StormResult } from './run/storm-run.ts';
 import {
   drawMix,
@@ -19,8 +19,8 @@ import {
   fullDiskMix,
   mergeMix,
   mergeUnderCommitsMix,
-  type Mix,
-  pdComebackMix,
+  type StormMix,
+  pdRejoinMix,
   pdGroupMix,
   recoveryMix,
   replacementMix,
@@ -39,7 +39,7 @@ const TXN_MUTATIONS = ALL_RULES.flatMap(({ id, mutation }) =>
 /**
  * The storm profile that exercises each rule. The default is `elections`, for rules that matter when leaders change.
  */
-const AIMED_AT: Readonly<Record<string, Profile>> = {
+const PROFILE_FOR: Readonly<Record<string, StormProfile>> = {
   'mut:M03': 'members',
   'mut:M11': 'members',
   'mut:M13': 'raft',
@@ -116,7 +116,7 @@ export const whyHarmless = (rule: string): string | null =>
  * The mix of faults and settings that tests each resolved-ts rule. Resolved-ts is off by default, so no other storm
  * would exercise these rules.
  */
-export const SAFE_TS_MIXES: Readonly<Partial<Record<string, () => Mix>>> = {
+export const SAFE_TS_MIXES: Readonly<Partial<Record<string, () => StormMix>>> = {
   'resolved-ts/raise-max-ts': safeTsMix('late-calls'),
   'resolved-ts/count-memory-locks': safeTsMix('slow-disks', 'late-raft'),
   'resolved-ts/confirm-leader': safeTsMix(
@@ -145,7 +145,7 @@ export const SAFE_TS_MIXES: Readonly<Partial<Record<string, () => Mix>>> = {
 };
 
 /** Pairs groups of rules with a function that builds a mix of faults and settings to exercise them. */
-const MIXES: readonly (readonly [rules: readonly string[], mixOf: (seed: number) => Mix])[] = [
+const MIXES: readonly (readonly [rules: readonly string[], mixOf: (seed: number) => StormMix])[] = [
   [['raftstore/room-among-answering'], fullDiskMix],
   [
     ['client/try-every-replica'],
@@ -157,12 +157,12 @@ const MIXES: readonly (readonly [rules: readonly string[], mixOf: (seed: number)
   [['raftstore/drop-unused-peers'], emptyPeerMix],
   [CORRECTIONS.filter((rule) => !lackedBy(2).includes(rule)), drawMix],
   [['raftstore/merge-syncs-max-ts'], mergeUnderCommitsMix],
-  [['pd/delete-by-revision'], pdComebackMix],
+  [['pd/delete-by-revision'], pdRejoinMix],
   [idsIn(mergeRules), mergeMix],
   [idsIn(forcedLeaderRules), recoveryMix],
   [idsIn(pdGroupRules), pdGroupMix],
 ];
-const mixFor = (rule: string): ((seed: number) => Mix) | undefined =>
+const mixFor = (rule: string): ((seed: number) => StormMix) | undefined =>
   SAFE_TS_MIXES[rule] ?? MIXES.find(([rules]) => rules.includes(rule))?.[1];
 
 /** Maps a rule to a newer rule that makes up for its absence. A storm must switch off both to see any harm. */
@@ -171,7 +171,7 @@ const COVERED_BY: Readonly<Partial<Record<string, string>>> = {
 };
 
 /** The rules that matter only if a majority is lost in a particular way, each with the scenario that sets this up. */
-const TWIST_FOR: Readonly<Partial<Record<string, Twist>>> = {
+const STAGED_LOSS_FOR: Readonly<Partial<Record<string, StagedLoss>>> = {
   'raftstore/cancel-own-removal': 'own-removal',
   'pd/count-coming-voters': 'passing-voter',
   'pd/keep-last-copy': 'missed-removal',
@@ -183,11 +183,11 @@ const TWIST_FOR: Readonly<Partial<Record<string, Twist>>> = {
 const READER_RULES = ['client/keep-reporting', 'client/withdraw-own-report', 'pd/await-readers'];
 
 /** Picks the kind of storm for a rule. Rules added in the engine's edition 3 or later default to `lost-majority`. */
-export function profileFor(rule: string): Profile | 'swarm' | 'lost-majority' | 'readers' {
+export function profileFor(rule: string): StormProfile | 'swarm' | 'lost-majority' | 'readers' {
   if (READER_RULES.includes(rule)) return 'readers';
   if (mixFor(rule) !== undefined) return 'swarm';
   if (CORRECTIONS.includes(rule)) return 'lost-majority';
-  return AIMED_AT[equivalentMutation(rule) ?? rule] ?? 'elections';
+  return PROFILE_FOR[equivalentMutation(rule) ?? rule] ?? 'elections';
 }
 
 /** Runs one storm with the rule off, up to its first violation. Mixed and lost-majority storms ignore `seconds`. */
@@ -199,12 +199,12 @@ export async function stormWithout(
   const profile = profileFor(rule);
   if (profile !== 'swarm' && profile !== 'lost-majority') {
     const stores = STORES_IN_TURN[seed % STORES_IN_TURN.length] ?? 3;
-    return runToBreach({ seed, profile, stores, clients: 3, seconds, broken: [rule] });
+    return runToViolation({ seed, profile, stores, clients: 3, seconds, broken: [rule] });
   }
   const run = (broken: readonly string[]): Promise<StormResult> =>
     profile === 'swarm'
       ? runSwarmOnce(seed, broken, mixFor(rule)?.(seed))
-      : runLostMajority({ seed, broken, twist: TWIST_FOR[rule], isRunOnce: true });
+      : runLostMajority({ seed, broken, twist: STAGED_LOSS_FOR[rule], isRunOnce: true });
   const cover = COVERED_BY[rule];
   const others = cover === undefined ? [] : [cover];
   const result = await run([rule, ...others]);

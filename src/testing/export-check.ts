@@ -7,7 +7,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { root } from '../scripts/house.mjs';
+import { root } from '../scripts/project.mjs';
 import { check, reportChecks } from './checks.ts';
 import { AWKWARD_KEYS, EXPORT_FIXTURE } from './fixtures/export-fixture.ts';
 

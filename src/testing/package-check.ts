@@ -18,7 +18,7 @@ import MarkdownIt from 'markdown-it';
 import { chromium } from 'playwright';
 import { findChromium } from '../package/find-chromium.mjs';
 import { serveFolder } from '../package/server.ts';
-import { root } from '../scripts/house.mjs';
+import { root } from '../scripts/project.mjs';
 import { filesUnder } from '../scripts/listing.mjs';
 import { check, reportChecks } from './checks.ts';
 import { isWholeMatrix, sampled } from './harness/whole-matrix.ts';
@@ -135,7 +135,7 @@ function installFromGit(): void {
 }
 
 /** Checks the first things that a user does with the package installed in `place`. */
-async function checkWaysIn(source: string, place: string): Promise<void> {
+async function checkEntryPoints(source: string, place: string): Promise<void> {
   const loom = `cd ${place} && npx loom`;
   await check(`the page, from ${source}`, () => served(`${loom} serve --port 0`));
   await check(`the single file, from ${source}`, async () => {
@@ -244,7 +244,7 @@ try {
     const site = await serveFolder(inFolder('www'));
     await inPage(`${site.address}loom/`, '').finally(() => site.close());
   });
-  await checkWaysIn('the tarball', '.');
+  await checkEntryPoints('the tarball', '.');
   await check('storms print the same on one thread and on several', () => {
     const storms = (jobs: number) =>
       sh(`npx loom storm --seeds 4 --seconds 2 --jobs ${jobs}`).replace(/ in [\d.]+ s/, '');
@@ -265,7 +265,7 @@ try {
   // npm builds the same package once more for this.
   if (isWholeMatrix) {
     await check('a git URL installs', installFromGit);
-    await checkWaysIn('a git URL', 'from-git');
+    await checkEntryPoints('a git URL', 'from-git');
     await check('a film, from a git URL', () => {
       sh('cd from-git && cp ../transfer.film.mjs . && npx loom film transfer.film.mjs');
       assert.match(read('from-git/films/transfer.vtt'), /Both keys are locked/);

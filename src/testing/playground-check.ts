@@ -7,7 +7,7 @@ import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { root } from '../scripts/house.mjs';
+import { root } from '../scripts/project.mjs';
 import type { JournalRecord } from '../sim/record.ts';
 import { check, reportChecks } from './checks.ts';
 import { compareFields, readProtos } from './playground/field-numbers.ts';

@@ -10,8 +10,8 @@ import { readExerciseText } from '../exercises/exercise-text.ts';
 import { judgeRule } from '../exercises/referee.ts';
 import type { RuleVerdict } from '../exercises/verdict.ts';
 import { replayProblem } from '../storm/run/replays.ts';
-import type { Finding } from '../scenes/scene-warnings.ts';
-import { timed } from './bench/figures.ts';
+import type { SceneFinding } from '../scenes/scene-warnings.ts';
+import { timed } from './bench/measurements.ts';
 import { RULE_ANSWERS, type RuleAnswerRow } from './fixtures/rule-answers.ts';
 import { isWholeMatrix } from './harness/whole-matrix.ts';
 
@@ -26,7 +26,7 @@ async function problemOf({ kind }: RuleAnswerRow, verdict: RuleVerdict): Promise
 }
 
 /** The teacher's exercise in rules.md. Only a storm refutes its wrong answer, so this runs the shrinker too. */
-async function checkManual(): Promise<Finding[]> {
+async function checkManual(): Promise<SceneFinding[]> {
   const [, yaml = ''] =
     /```yaml.*\n([^`]*)/.exec(readFileSync('src/manual/rules.md', 'utf8')) ?? [];
   const read = readExerciseText(yaml);

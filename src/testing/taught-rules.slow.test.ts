@@ -5,11 +5,11 @@ import { expect, test, vi } from 'vitest';
 import { builtInExercises } from '../exercises/catalog.ts';
 import type { RuleScenario } from '../exercises/exercise.ts';
 import { scenariosOf } from '../exercises/scenarios.ts';
-import { startInMemory } from '../lab/in-memory.ts';
-import type { Lab } from '../lab/lab.ts';
+import { startInMemory } from '../lab/in-memory/in-memory.ts';
+import type { ClusterLab } from '../lab/lab.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { ruleLinkOf, rulesSwitchedBy } from '../scenes/rule-link.ts';
-import type { Scene, Step } from '../scenes/scene-format.ts';
+import type { Scene, SceneStep } from '../scenes/scene-format.ts';
 import { rulesSwitchedIn } from '../scenes/step-decision.ts';
 import { bindValues, waitFor } from '../scenes/step-parts.ts';
 import type { JournalRecord } from '../sim/record.ts';
@@ -23,7 +23,7 @@ interface Run {
   readonly record: () => Promise<Recording>;
 }
 
-const rulesOfStep = ({ ask, do: lines, try: tried }: Step): string[] => [
+const rulesOfStep = ({ ask, do: lines, try: tried }: SceneStep): string[] => [
   ...[(ask && ruleLinkOf(ask))?.rule ?? []].flat(),
   ...(ask?.options ?? []).flatMap(({ world }) => world?.script ?? []).flatMap(rulesOfStep),
   ...rulesSwitchedIn([
@@ -40,7 +40,7 @@ const rulesOfScene = ({ cluster, script, challenge }: Scene): string[] => [
 ];
 
 /** A rule that is switched off ignores its predicate, so these runs leave every rule on. */
-async function runLines(lab: Lab, lines: readonly string[]): Promise<void> {
+async function runLines(lab: ClusterLab, lines: readonly string[]): Promise<void> {
   for (const line of lines) if (rulesSwitchedIn([line]).length === 0) await lab.run(line);
 }
 

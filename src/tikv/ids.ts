@@ -1,6 +1,6 @@
 // Types and helpers for ids. As in TiKV, ids are numbers that PD allocates, unique in the cluster and never reused.
 
-import { remembering } from '../base/remember.ts';
+import { memoizeByText } from '../base/memoize.ts';
 
 /** A node's network address, such as `s1` (a store), `pd1` (the placement driver) or `c1` (a client). */
 export type NodeId = string;
@@ -25,7 +25,7 @@ const PREFIX: readonly [string, NodeKind][] = [
 ];
 
 /** A node's kind and number, or null if the text is not a node's name. */
-export const parseNodeId = remembering(
+export const parseNodeId = memoizeByText(
   (text): { readonly kind: NodeKind; readonly number: number } | null => {
     for (const [prefix, kind] of PREFIX) {
       if (!text.startsWith(prefix)) continue;

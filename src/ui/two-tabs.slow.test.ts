@@ -5,21 +5,21 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import type { Scene } from '../scenes/scene-format.ts';
 import { mainText } from '../language/authored.ts';
-import type { Progress } from './state/library/progress.ts';
+import type { CourseProgress } from './state/library/progress.ts';
 import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
 import { sampled } from '../testing/harness/whole-matrix.ts';
 
 type Write = { readonly from: Tab; readonly key: string; readonly text: string | null };
 
 const loadPage = async () => ({
-  ...(await import('./state/library/own-scenes.ts')),
+  ...(await import('./state/library/custom-scenes.ts')),
   ...(await import('./state/library/stored-scenes.ts')),
-  ...(await import('./state/library/own-exercises.ts')),
+  ...(await import('./state/library/custom-exercises.ts')),
   ...(await import('./state/library/rule-work.ts')),
   ...(await import('./state/library/progress.ts')),
   ...(await import('./state/library/editor-store.ts')),
-  ...(await import('./actions/recall.ts')),
-  ...(await import('./platform/memory.ts')),
+  ...(await import('./actions/line-history.ts')),
+  ...(await import('./platform/web-storage.ts')),
   ...(await import('./platform/notices.ts')),
   ...(await import('./state/selection/viewer-store.ts')),
 });
@@ -113,7 +113,7 @@ function reset(stored: Record<string, string> = {}): void {
   for (const tab of tabs) {
     tab.act(({ storedScenes }) => storedScenes.remove(storedScenes.use.getState().entries));
     for (const key of Object.keys(tab.copy))
-      tab.act(({ forget }) => forget(key.replace('loom.', '')));
+      tab.act(({ removeLocal }) => removeLocal(key.replace('loom.', '')));
     Object.assign(tab.copy, stored);
     for (const queue of [tab.outgoing, tab.unconfirmed, tab.incoming]) queue.length = 0;
     tab.page.useNotices.setState({ notices: [] });
@@ -127,7 +127,7 @@ function lesson(id: string, title = id): Scene {
 }
 
 const titles = ({ page }: Tab) =>
-  page.useOwnScenes.getState().scenes.map(({ title }) => mainText(title));
+  page.useCustomScenes.getState().scenes.map(({ title }) => mainText(title));
 const notes = ({ page }: Tab) => page.useNotices.getState().notices;
 const a = new Tab();
 const b = new Tab();
@@ -143,7 +143,7 @@ afterAll(() => vi.unstubAllGlobals());
 test('persistence is requested once, and only when there is something to lose', () => {
   expect(persist).not.toHaveBeenCalled();
   a.act((page) => page.noteAnswer('elect', 'one'));
-  a.act((page) => page.keepScene(lesson('mine')));
+  a.act((page) => page.storeScene(lesson('mine')));
   expect(persist).toHaveBeenCalledTimes(1);
 });
 
@@ -173,11 +173,11 @@ test('200 interleavings of two tabs with stale reads lose no lesson and no progr
     steps.forEach(({ tab: index, does, id, count }, turn) => {
       const tab = index === 0 ? a : b;
       tab.act((page) => {
-        const seen = page.useOwnScenes.getState().scenes.find((scene) => scene.id === id);
+        const seen = page.useCustomScenes.getState().scenes.find((scene) => scene.id === id);
         if (seen !== undefined && (does === 'keep' || does === 'remove'))
           wanted.delete(mainText(seen.title));
         if (does === 'keep')
-          wanted.add(mainText(page.keepScene(lesson(id, `Lesson ${turn}`)).title));
+          wanted.add(mainText(page.storeScene(lesson(id, `Lesson ${turn}`)).title));
         if (does === 'remove' && seen !== undefined)
           undos.set(tab, { title: mainText(seen.title), undo: page.removeScene(id) });
         const removed = undos.get(tab);
@@ -200,7 +200,7 @@ test('200 interleavings of two tabs with stale reads lose no lesson and no progr
     settle();
     expect(titles(a)).toEqual(expect.arrayContaining([...wanted]));
     expect(titles(b)).toEqual(titles(a));
-    const summary = JSON.parse(disk.get('loom.progress') ?? '') as Progress;
+    const summary = JSON.parse(disk.get('loom.progress') ?? '') as CourseProgress;
     for (const progress of [summary, ...tabs.map(({ page }) => page.useProgress.getState())]) {
       const found = Object.entries(progress.lessons).flatMap(([id, { answered, done }]) => [
         ...answered.map((question: string) => `${id} answered ${question}`),
@@ -227,11 +227,11 @@ test('a tab that opens later finds what two tabs wrote just before they closed, 
 });
 
 test('a lesson that replaces one from another tab says so, and both can be kept', () => {
-  a.act((page) => page.keepScene(lesson('mine', 'First')));
-  a.act((page) => page.keepScene(lesson('mine', 'Second')));
+  a.act((page) => page.storeScene(lesson('mine', 'First')));
+  a.act((page) => page.storeScene(lesson('mine', 'Second')));
   settle();
   expect([titles(b), notes(a)]).toEqual([['Second'], []]);
-  b.act((page) => page.keepScene(lesson('mine', 'Third')));
+  b.act((page) => page.storeScene(lesson('mine', 'Third')));
   b.act(() => notes(b)[0]?.buttons?.[0]?.run());
   settle();
   expect(titles(a).toSorted()).toEqual(['Second', 'Third']);
@@ -240,7 +240,7 @@ test('a lesson that replaces one from another tab says so, and both can be kept'
 test('the limit and the quota refuse the new lesson, and push out none', () => {
   const scenes = Array.from({ length: 60 }, (_, i) => lesson(`l${i}`));
   reset({ 'loom.scenes': JSON.stringify({ scenes }) });
-  a.act((page) => page.keepScene(lesson('more')));
+  a.act((page) => page.storeScene(lesson('more')));
   settle();
   expect(titles(a).toSorted()).toEqual(
     [...scenes.map(({ title }) => mainText(title)), 'more'].toSorted(),
@@ -248,14 +248,14 @@ test('the limit and the quota refuse the new lesson, and push out none', () => {
   expect(titles(b)).toEqual(scenes.map(({ title }) => mainText(title)));
   expect(notes(a)[0]?.text).toMatch(/“more” is not stored. Loom stores at most 60/);
   quota = 0;
-  a.act((page) => page.keepScene(lesson('l0', 'Changed')));
+  a.act((page) => page.storeScene(lesson('l0', 'Changed')));
   a.act((page) => page.noteDone('elect'));
   settle();
   expect(titles(b)).toEqual(scenes.map(({ title }) => mainText(title)));
   expect(notes(a).map(({ text }) => text.includes('storage is full'))).toEqual([true, true]);
   quota = Infinity;
   a.act((page) => page.removeScene('l1'));
-  a.act((page) => page.keepScene(lesson('more')));
+  a.act((page) => page.storeScene(lesson('more')));
   a.act((page) => page.noteDone('lease'));
   settle();
   expect(titles(b)).toContain('more');
@@ -267,7 +267,7 @@ test.each([
   ['{"scenes":[{"format":"loo', /not JSON/],
 ])('an unreadable lesson stays until the user removes it', (text, reason) => {
   reset({ 'loom.scenes': text });
-  a.act((page) => page.keepScene(lesson('mine')));
+  a.act((page) => page.storeScene(lesson('mine')));
   settle();
   expect(disk.get('loom.scenes')).toBe(text);
   const unreadable = () => b.page.storedScenes.use.getState().unreadable;
@@ -328,6 +328,6 @@ test('two tabs keep the console history of their own clusters', () => {
   a.act((page) => page.addLine('one', 'get a'));
   b.act((page) => page.addLine('two', 'get b'));
   settle();
-  expect(b.act((page) => page.linesOf('one'))).toEqual(['kill s1', 'get a']);
-  expect(a.act((page) => page.linesOf('two'))).toEqual(['get b']);
+  expect(b.act((page) => page.lineHistoryOf('one'))).toEqual(['kill s1', 'get a']);
+  expect(a.act((page) => page.lineHistoryOf('two'))).toEqual(['get b']);
 });

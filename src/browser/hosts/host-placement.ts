@@ -2,18 +2,18 @@
 // machine. At high speed or under a heavy load, messages between threads would be most of the work, so the nodes and
 // their disks move into this thread. The switch happens between two windows and leaves no trace in the journal.
 
-import { breath } from '../protocol/breath.ts';
+import { yieldThread } from '../protocol/yield-thread.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import type { DiskLog } from '../storage/disk-log.ts';
 import type { BrowserHosts } from './hosts.ts';
 
 /** The interval between checks of the engine's load. */
-const LOOK_MS = 300;
+const CHECK_MS = 300;
 /** The share of wall-clock time spent simulating. From BUSY up, nodes move into this thread; below CALM, they may move back. */
 const BUSY = 0.6;
 const CALM = 0.3;
 /** The nodes move back to their workers after this many consecutive checks with low load. */
-const PATIENCE = 6;
+const CALM_CHECKS = 6;
 /** The longest time between yields to other tasks in this thread. It also limits how far the cluster runs ahead of its disks. */
 const TURN_MS = 30;
 
@@ -68,7 +68,7 @@ export class HostPlacement {
   note(conductor: Conductor): Promise<void> | null {
     const { hosts, wallMs } = this.#options;
     const now = wallMs();
-    if (now - this.#lookedMs >= LOOK_MS) {
+    if (now - this.#lookedMs >= CHECK_MS) {
       const moving = this.#look(conductor, now);
       if (moving !== null) return moving;
     }
@@ -87,7 +87,7 @@ export class HostPlacement {
       return conductor.moveNodes();
     }
     this.#calm = share < CALM ? this.#calm + 1 : 0;
-    if (!mayPart || this.#calm < PATIENCE) return null;
+    if (!mayPart || this.#calm < CALM_CHECKS) return null;
     if (this.#workers === 'none') this.#bringUp(conductor);
     return this.#workers === 'up' ? this.part(conductor) : null;
   }
@@ -112,7 +112,7 @@ export class HostPlacement {
   async #giveWay(now: number): Promise<void> {
     const { log, wallMs } = this.#options;
     await this.#behind;
-    await breath();
+    await yieldThread();
     // A frame stores its writes when it ends, so a short frame needs no extra flush in the middle.
     this.#behind = now - this.#begunMs < TURN_MS ? log.writing : log.settle();
     this.#turnMs = wallMs();

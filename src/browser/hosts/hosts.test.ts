@@ -6,7 +6,7 @@ import { replay } from '../../sim/replay.ts';
 import { settingsFrom } from '../../tikv/config.ts';
 import { newClock } from '../../sim/clock.ts';
 import { HostDied, type Boot, type RunRequest } from '../../sim/host.ts';
-import { startOf } from '../../sim/key.ts';
+import { startOf } from '../../sim/input-key.ts';
 import { DatabaseWatch } from '../storage/database-watch.ts';
 import { DiskLog } from '../storage/disk-log.ts';
 import {

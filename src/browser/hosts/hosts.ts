@@ -12,24 +12,30 @@ import {
   type RunRequest,
   type RunResult,
 } from '../../sim/host.ts';
-import type { InputKey } from '../../sim/key.ts';
+import type { InputKey } from '../../sim/input-key.ts';
 import { NodeLoop } from '../../sim/node-loop.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { DatabaseWatch } from '../storage/database-watch.ts';
 import type { DiskLog } from '../storage/disk-log.ts';
 import { diskName, type IdbDisk } from '../storage/idb-disk.ts';
-import { IdbNode, keptOf, openDisk, type NodeAnswer, type NodePlace } from './idb-node.ts';
+import {
+  IdbNode,
+  committedUpTo,
+  openDisk,
+  type NodeAnswer,
+  type DiskLocation,
+} from './idb-node.ts';
 import type { Locks, Release } from '../storage/locks.ts';
 import { deleteDatabase, reportIfSlow } from '../protocol/database-requests.ts';
 import { connect, type Caller, type Port } from '../protocol/rpc.ts';
-import { DamagedData, reasonOf } from '../protocol/stored.ts';
+import { DamagedData, reasonOf } from '../protocol/open-database.ts';
 import { awaitStartup } from '../protocol/worker-startup.ts';
 
 /** The calls that a node's worker answers (node.worker.ts). */
 export interface NodeCalls {
   /** Resolves once the worker has started. */
   greet(): void;
-  start(boot: Boot, place: NodePlace, saved?: Plain): void;
+  start(boot: Boot, place: DiskLocation, saved?: Plain): void;
   run(request: RunRequest): NodeAnswer;
   /** The worker holds this lock until it ends. */
   hold(name: string): void;
@@ -139,7 +145,11 @@ export function browserHosts(options: HostsOptions): BrowserHosts {
       running.clear();
     },
   };
-  const start = async (boot: Boot, place: Place, saved?: Plain): Promise<RunningNode> => {
+  const start = async (
+    boot: Boot,
+    place: NodeStartOptions,
+    saved?: Plain,
+  ): Promise<RunningNode> => {
     const { log } = hosts;
     if (log !== null)
       return reportIfSlow(place.name, startTogether(boot, { ...place, log }, saved));
@@ -168,14 +178,14 @@ export async function startThread(spawn: () => NodeThread): Promise<NodeThread |
   }
 }
 
-interface Place extends NodePlace {
+interface NodeStartOptions extends DiskLocation {
   readonly options: HostsOptions;
 }
 
 /** Starts a node in this thread alongside the others. It responds synchronously, and its writes go through the shared log. */
 async function startTogether(
   boot: Boot,
-  { log, options, ...place }: Place & { readonly log: DiskLog },
+  { log, options, ...place }: NodeStartOptions & { readonly log: DiskLog },
   saved?: Plain,
 ): Promise<RunningNode> {
   const release = await options.locks.hold(place.name);
@@ -208,7 +218,7 @@ async function startTogether(
 const ENDED = 'It has ended.';
 
 /** Starts a node in this thread, without the shared log. */
-async function startHere(boot: Boot, place: Place, saved?: Plain): Promise<RunningNode> {
+async function startHere(boot: Boot, place: NodeStartOptions, saved?: Plain): Promise<RunningNode> {
   const { options, ...where } = place;
   const node = await IdbNode.start(boot, { ...where, locks: options.locks }, saved);
   let ended = false;
@@ -220,7 +230,7 @@ async function startHere(boot: Boot, place: Place, saved?: Plain): Promise<Runni
       ended = true;
       node.stop();
       options.onDeath(boot.node, answer.reason, answer.storageFull);
-      throw new HostDied(boot.node, answer.reason, await keptOf(place, fromOf(request)));
+      throw new HostDied(boot.node, answer.reason, await committedUpTo(place, fromOf(request)));
     },
     stop() {
       if (!ended) node.stop();
@@ -229,7 +239,10 @@ async function startHere(boot: Boot, place: Place, saved?: Plain): Promise<Runni
   };
 }
 
-function resultOf(answer: NodeAnswer & { ok: true }, { name, options }: Place): RunResult {
+function resultOf(
+  answer: NodeAnswer & { ok: true },
+  { name, options }: NodeStartOptions,
+): RunResult {
   if (answer.isDiskLost) options.watch.report({ kind: 'lost', where: name });
   return answer.result;
 }
@@ -240,7 +253,7 @@ const fromOf = (request: RunRequest): InputKey | null =>
 /** Hosts a node in its own worker. */
 class WorkerHost implements RunningNode {
   readonly #node: NodeId;
-  readonly #place: Place;
+  readonly #place: NodeStartOptions;
   readonly #thread: NodeThread;
   readonly #caller: Caller<NodeCalls>;
   /** Resolves with the node's lock once its worker has ended. */
@@ -248,7 +261,7 @@ class WorkerHost implements RunningNode {
   #stopping = false;
   #death: string | null = null;
 
-  constructor(node: NodeId, place: Place, thread: NodeThread) {
+  constructor(node: NodeId, place: NodeStartOptions, thread: NodeThread) {
     this.#node = node;
     this.#place = place;
     this.#thread = thread;
@@ -284,7 +297,11 @@ class WorkerHost implements RunningNode {
     if (answer.ok) return resultOf(answer, this.#place);
     this.#die(answer.reason, answer.storageFull);
     await this.#end();
-    throw new HostDied(this.#node, answer.reason, await keptOf(this.#place, fromOf(request)));
+    throw new HostDied(
+      this.#node,
+      answer.reason,
+      await committedUpTo(this.#place, fromOf(request)),
+    );
   }
 
   async stop(): Promise<void> {
@@ -315,7 +332,7 @@ class WorkerHost implements RunningNode {
 
 async function startWorker(
   boot: Boot,
-  { thread, ...place }: Place & { readonly thread: NodeThread },
+  { thread, ...place }: NodeStartOptions & { readonly thread: NodeThread },
   saved?: Plain,
 ): Promise<RunningNode> {
   const host = new WorkerHost(boot.node, place, thread);

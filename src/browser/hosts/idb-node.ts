@@ -4,11 +4,11 @@
 
 import type { Plain } from '../../base/plain.ts';
 import type { Boot, RunRequest, RunResult } from '../../sim/host.ts';
-import { compareKeys, type InputKey } from '../../sim/key.ts';
+import { compareKeys, type InputKey } from '../../sim/input-key.ts';
 import { NodeLoop } from '../../sim/node-loop.ts';
 import { IdbDisk } from '../storage/idb-disk.ts';
 import type { Locks, Release } from '../storage/locks.ts';
-import { DamagedData, isQuotaExceeded, reasonOf } from '../protocol/stored.ts';
+import { DamagedData, isQuotaExceeded, reasonOf } from '../protocol/open-database.ts';
 
 /** A run's result. A failure means that the disk rejected the window's commit or the loop has a bug, and the node is dead. */
 export type NodeAnswer =
@@ -16,7 +16,7 @@ export type NodeAnswer =
   | { readonly ok: false; readonly reason: string; readonly storageFull: boolean };
 
 /** The name of a node's database, and the epoch of the node's current incarnation (idb-disk.ts). */
-export interface NodePlace {
+export interface DiskLocation {
   readonly name: string;
   readonly era: number;
   /** Whether the disk existed before. A lost disk is not recreated, because a store must not forget its votes. */
@@ -37,7 +37,7 @@ export class IdbNode {
   /** Waits for the disk's lock. Throws DamagedData if the disk cannot be opened. */
   static async start(
     boot: Boot,
-    place: NodePlace & { readonly locks: Locks },
+    place: DiskLocation & { readonly locks: Locks },
     saved?: Plain,
   ): Promise<IdbNode> {
     const release = await place.locks.hold(place.name);
@@ -71,7 +71,7 @@ export class IdbNode {
 }
 
 /** Opens the disk of a node that is starting. Throws DamagedData if it cannot be opened. */
-export async function openDisk({ name, era, exists }: NodePlace): Promise<IdbDisk> {
+export async function openDisk({ name, era, exists }: DiskLocation): Promise<IdbDisk> {
   if (!exists) return IdbDisk.open(name, era);
   const disk = await IdbDisk.openExisting(name, era);
   if (disk === null) throw new DamagedData(name, 'The database is gone.');
@@ -82,7 +82,10 @@ export async function openDisk({ name, era, exists }: NodePlace): Promise<IdbDis
  * How far a node that died inside a window got: the window's end if its write is on disk, otherwise null. Waits until
  * the dead node's transaction has finished.
  */
-export async function keptOf(place: NodePlace, from: InputKey | null): Promise<InputKey | null> {
+export async function committedUpTo(
+  place: DiskLocation,
+  from: InputKey | null,
+): Promise<InputKey | null> {
   if (from === null) return null;
   const disk = await IdbDisk.openExisting(place.name);
   if (disk === null) return null;

@@ -4,18 +4,18 @@
 import type { Plain } from '../../base/plain.ts';
 import type { Boot, RunRequest } from '../../sim/host.ts';
 import type { NodeCalls } from './hosts.ts';
-import { IdbNode, type NodeAnswer, type NodePlace } from './idb-node.ts';
+import { IdbNode, type NodeAnswer, type DiskLocation } from './idb-node.ts';
 import { browserLocks } from '../storage/locks.ts';
-import { serve, type Answering } from '../protocol/rpc.ts';
+import { serve, type RpcHandlers } from '../protocol/rpc.ts';
 
 let node: IdbNode | null = null;
 
-const table: Answering<NodeCalls> = {
+const table: RpcHandlers<NodeCalls> = {
   greet: () => undefined,
   hold: async (name) => void (await browserLocks().hold(name)),
   held: () => browserLocks().held(),
   /** Resolves once the node holds its disk. */
-  async start(boot: Boot, place: NodePlace, saved?: Plain): Promise<void> {
+  async start(boot: Boot, place: DiskLocation, saved?: Plain): Promise<void> {
     node = await IdbNode.start(boot, { ...place, locks: browserLocks() }, saved);
   },
   async run(request: RunRequest): Promise<NodeAnswer> {

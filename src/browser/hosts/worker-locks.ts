@@ -2,7 +2,7 @@
 // locks, but a running thread keeps the old set, which no new tab sees. So each request here goes through a new worker.
 
 import { connect, type Caller } from '../protocol/rpc.ts';
-import { PATIENCE_MS, type Locks, type Release } from '../storage/locks.ts';
+import { CLAIM_TIMEOUT_MS, type Locks, type Release } from '../storage/locks.ts';
 import { startThread, type NodeCalls, type NodeThread } from './hosts.ts';
 
 /** Falls back to `own`, this thread's locks, if no worker starts. */
@@ -41,7 +41,7 @@ const extendIfFree = (
   held: ReadonlySet<string>,
   name: string,
 ): AbortSignal | undefined =>
-  signal?.aborted === true && !held.has(name) ? AbortSignal.timeout(PATIENCE_MS) : signal;
+  signal?.aborted === true && !held.has(name) ? AbortSignal.timeout(CLAIM_TIMEOUT_MS) : signal;
 
 function callerOf(thread: NodeThread): Caller<NodeCalls> {
   const caller = connect<NodeCalls>(thread);

@@ -1,14 +1,14 @@
 // Grades a class's submissions for one assignment, several at a time, and reports the results in submission order.
 
 import type { Assignment, Library } from '../../grading/assignment.ts';
-import type { Entry } from '../../grading/entry.ts';
+import type { GradeEntry } from '../../grading/entry.ts';
 import type { Submission } from '../../grading/files/collect.ts';
-import { Marker, type PlayedQuestion } from '../../grading/marks.ts';
+import { WorkGrader, type PlayedQuestion } from '../../grading/work-grader.ts';
 import { startJudges } from './judge-pool.ts';
 
-export interface Checked {
+export interface ClassCheckState {
   /** The results so far, in submission order and without gaps. */
-  readonly entries: readonly Entry[];
+  readonly entries: readonly GradeEntry[];
   /** Null if nothing is being checked. */
   readonly progress: { readonly done: number; readonly of: number } | null;
   /** The questions, by lesson id. */
@@ -20,12 +20,12 @@ const BATCH_MS = 1500;
 
 export class ClassCheck {
   readonly assignment: Assignment;
-  readonly #report: (change: Partial<Checked>) => void;
+  readonly #report: (change: Partial<ClassCheckState>) => void;
   readonly #pool = startJudges();
-  readonly #marker: Marker;
+  readonly #marker: WorkGrader;
   readonly #submissions: Submission[] = [];
   /** This list has gaps when a later submission finishes before an earlier one. */
-  readonly #entries: (Entry | undefined)[] = [];
+  readonly #entries: (GradeEntry | undefined)[] = [];
   #started = 0;
   #done = 0;
   #lanes = 0;
@@ -35,11 +35,11 @@ export class ClassCheck {
   constructor(
     assignment: Assignment,
     library: Library,
-    report: (change: Partial<Checked>) => void,
+    report: (change: Partial<ClassCheckState>) => void,
     otherRevisions: readonly Assignment[] = [],
   ) {
     this.assignment = assignment;
-    this.#marker = new Marker(assignment, library, this.#pool.judges, otherRevisions);
+    this.#marker = new WorkGrader(assignment, library, this.#pool.judges, otherRevisions);
     this.#report = (change) => {
       if (!this.#isStopped) report(change);
     };
@@ -100,7 +100,7 @@ export class ClassCheck {
 
   #reportEntries(): void {
     const gap = this.#entries.findIndex((entry) => entry === undefined);
-    this.#report({ entries: this.#entries.slice(0, gap < 0 ? undefined : gap) as Entry[] });
+    this.#report({ entries: this.#entries.slice(0, gap < 0 ? undefined : gap) as GradeEntry[] });
     this.#reportedMs = performance.now();
   }
 }

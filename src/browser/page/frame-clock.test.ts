@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { FrameClock } from './frame-clock.ts';
-import type { Stretch } from '../protocol/pace.ts';
+import type { FrameStep } from '../protocol/pace.ts';
 
 const settings = { speed: 250_000, autoPace: false };
 
 /** A clock over a fake engine that responds only when the test says so. */
 function setUp() {
-  const asked: (Stretch | 'max')[] = [];
+  const asked: (FrameStep | 'max')[] = [];
   let answer: () => void = () => undefined;
   const clock = new FrameClock((stretch) => {
     asked.push(stretch);

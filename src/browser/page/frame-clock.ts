@@ -4,18 +4,18 @@
 
 import type { Micros } from '../../tikv/ids.ts';
 import {
-  addStretch,
+  addFrameSteps,
   behindOf,
   NO_LAG,
   noteLag,
   paceFrame,
-  STANDING,
+  STOPPED_PACE,
   type Lag,
-  type Stretch,
+  type FrameStep,
 } from '../protocol/pace.ts';
 import type { Speed } from '../protocol/session-types.ts';
 
-const NOTHING: Stretch = { by: 0, idleBy: 0 };
+const NOTHING: FrameStep = { by: 0, idleBy: 0 };
 
 export interface ClockSettings {
   readonly speed: Speed;
@@ -23,8 +23,8 @@ export interface ClockSettings {
 }
 
 export class FrameClock {
-  readonly #pump: (stretch: Stretch | 'max') => Promise<void>;
-  #pace = STANDING;
+  readonly #pump: (stretch: FrameStep | 'max') => Promise<void>;
+  #pace = STOPPED_PACE;
   /** The time that frames requested while the engine was busy. */
   #due = NOTHING;
   #lag: Lag = NO_LAG;
@@ -33,7 +33,7 @@ export class FrameClock {
   #reached: Micros = 0;
   #pumping: Promise<void> | null = null;
 
-  constructor(pump: (stretch: Stretch | 'max') => Promise<void>) {
+  constructor(pump: (stretch: FrameStep | 'max') => Promise<void>) {
     this.#pump = pump;
   }
 
@@ -49,7 +49,7 @@ export class FrameClock {
 
   /** Stops time, and forgets any time that was still owed. */
   stand(): void {
-    this.#pace = STANDING;
+    this.#pace = STOPPED_PACE;
     this.#due = NOTHING;
     this.#lag = NO_LAG;
   }
@@ -61,21 +61,21 @@ export class FrameClock {
       this.#send('max');
       return;
     }
-    const standing = this.#pace.wallMs === null;
+    const wasStopped = this.#pace.wallMs === null;
     const { state, stretch } = paceFrame(this.#pace, wallMs, { speed, autoPace, napMs });
     this.#pace = state;
-    if (!standing)
+    if (!wasStopped)
       this.#lag = noteLag(this.#lag, this.#asked, Math.max(0, reached - this.#reached));
     this.#asked = stretch.by;
     this.#reached = reached;
-    this.#due = addStretch(this.#due, stretch, { speed, autoPace, napMs });
+    this.#due = addFrameSteps(this.#due, stretch, { speed, autoPace, napMs });
     if (this.#pumping !== null || this.#due.by === 0) return;
     const due = this.#due;
     this.#due = NOTHING;
     this.#send(due);
   }
 
-  #send(stretch: Stretch | 'max'): void {
+  #send(stretch: FrameStep | 'max'): void {
     if (this.#pumping !== null) return;
     this.#pumping = this.#pump(stretch).finally(() => {
       this.#pumping = null;

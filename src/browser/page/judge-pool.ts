@@ -1,7 +1,7 @@
 // A pool of threads that grade the tasks of an assignment. Threads start on demand, and one that crashes is replaced.
 
 import { t } from '../../language/translate.ts';
-import type { Judges } from '../../grading/marks.ts';
+import type { TaskJudges } from '../../grading/work-grader.ts';
 import { startReplays } from './replays.ts';
 
 type Thread = Awaited<ReturnType<typeof startReplays>>;
@@ -10,7 +10,7 @@ type Thread = Awaited<ReturnType<typeof startReplays>>;
 const WORKERS_MAX = 4;
 
 interface JudgePool {
-  readonly judges: Judges;
+  readonly judges: TaskJudges;
   /** The number of concurrent calls worth making. Each gets a thread. */
   readonly size: number;
   /** Ends the threads that have no work. Later calls start new ones. */

@@ -2,7 +2,7 @@
 // Untranslated file: only programs call `window.lab`, and a cluster’s name is stored.
 
 import { Program, textOrNull } from '../../lab/client/program.ts';
-import { breath } from '../protocol/breath.ts';
+import { yieldThread } from '../protocol/yield-thread.ts';
 import { asWork } from '../protocol/pending-work.ts';
 import type { BrowserLab } from '../protocol/browser-lab.ts';
 import type { PageSession } from './page-session.ts';
@@ -21,7 +21,7 @@ export function newPageLab(
       return call['program.start'](id, asked);
     },
     move: call['program.move'],
-    quiet: () => asWork('program', breath()),
+    quiet: () => asWork('program', yieldThread()),
     warn: (warning) => console.warn(warning),
     isLazy: session.isScripted,
     isStuck: () => isStuck(session.state()),

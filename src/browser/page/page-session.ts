@@ -11,7 +11,7 @@ import {
   isStorageRefusing,
   STARTING,
   type ConductorCalls,
-  type News,
+  type ConductorEvent,
   type OpenRequest,
 } from '../protocol/protocol.ts';
 import { EXACT_FRAME } from '../protocol/remote.ts';
@@ -24,10 +24,10 @@ import {
   type Session,
   type SessionState,
 } from '../protocol/session-types.ts';
-import { reasonOf } from '../protocol/stored.ts';
+import { reasonOf } from '../protocol/open-database.ts';
 import type { Allowance } from '../../lab/commands/allowance.ts';
 
-type Own = Pick<SessionState, 'playing' | 'speed' | 'autoPace' | 'behind' | 'hasTempo'>;
+type ClockState = Pick<SessionState, 'playing' | 'speed' | 'autoPace' | 'behind' | 'hasTempo'>;
 
 /** The virtual time after which the user's `until` gives up. */
 const UNTIL_WITHIN = '60s';
@@ -46,7 +46,7 @@ export class PageSession implements Session {
   readonly #journal = new PageJournal();
   readonly #listeners = new Set<() => void>();
   #engine = STARTING;
-  #own: Own = { playing: true, speed: OPENING_SPEED, autoPace: true, behind: 1 };
+  #own: ClockState = { playing: true, speed: OPENING_SPEED, autoPace: true, behind: 1 };
   #notices: readonly Notice[] = [];
   #state: SessionState = { ...this.#engine, ...this.#own };
   #tempo: number | null = null;
@@ -85,8 +85,9 @@ export class PageSession implements Session {
 
   /** Starts listening for the conductor's notifications on this port. */
   hear(port: Port): void {
-    port.addEventListener('message', ({ data }: MessageEvent<News | News<Packed>>) =>
-      this.#hear(data),
+    port.addEventListener(
+      'message',
+      ({ data }: MessageEvent<ConductorEvent | ConductorEvent<Packed>>) => this.#hear(data),
     );
   }
 
@@ -122,7 +123,7 @@ export class PageSession implements Session {
     this.#failed(error);
   }
 
-  #hear(news: News | News<Packed>): void {
+  #hear(news: ConductorEvent | ConductorEvent<Packed>): void {
     switch (news.news) {
       case 'state': {
         const known = this.#engine.violations.length;
@@ -164,7 +165,7 @@ export class PageSession implements Session {
     for (const listener of this.#listeners) listener();
   }
 
-  #set(change: Partial<Own>): void {
+  #set(change: Partial<ClockState>): void {
     this.#own = { ...this.#own, ...change };
     this.#changed();
   }
@@ -330,8 +331,8 @@ export class PageSession implements Session {
     if (!done.ok && playing) this.play();
     return done;
   };
-  readonly switchCluster: Session['switchCluster'] = (wish) =>
-    this.#caller.call.switchCluster(wish);
+  readonly switchCluster: Session['switchCluster'] = (target) =>
+    this.#caller.call.switchCluster(target);
   readonly exportRecording: Session['exportRecording'] = () =>
     this.unlessStorageRefuses(this.#caller.call.export, this.#caller.call.export);
   readonly importRecording: Session['importRecording'] = (json) =>

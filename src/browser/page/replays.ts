@@ -10,9 +10,9 @@ import type { LessonProgress } from '../../scenes/from-run/reenact.ts';
 import type { LessonOptions } from '../../scenes/from-run/scene-from-run.ts';
 import type { Recording } from '../../sim/recording.ts';
 import type { SearchProgress } from '../../storm/shrink/find-reproduction.ts';
-import type { ReproductionAnswer } from '../../storm/shrink/tell-reproduction.ts';
+import type { ReproductionAnswer } from '../../storm/shrink/reproduction-answer.ts';
 import { startConductor } from '../worker/conductor-thread.ts';
-import type { ReplayCalls, Tested } from '../protocol/replay-calls.ts';
+import type { ReplayCalls, RuleTestResult } from '../protocol/replay-calls.ts';
 import { connect } from '../protocol/rpc.ts';
 
 /** Runs scenes/from-run/scene-from-run.ts in a background thread. */
@@ -22,7 +22,7 @@ export const sceneOfRun = (
   onProgress: (progress: LessonProgress) => void,
   signal: AbortSignal,
 ) =>
-  watched(
+  withProgress(
     (call) => call.sceneFromRun(recording, options),
     (call) => call.lessonProgress(),
     onProgress,
@@ -42,13 +42,13 @@ export const questionsFor = (scene: Scene, ms: number, signal: AbortSignal) =>
   inThread((call) => call.suggestQuestions(scene, ms), signal);
 
 /** Runs scenes/handout.ts for each lesson in turn, until the signal is aborted. */
-export async function handOut(
+export async function buildHandouts(
   scenes: readonly Scene[],
   {
-    told,
+    onReady,
     signal,
   }: {
-    readonly told: (scene: Scene, made: Awaited<ReturnType<typeof handoutOf>>) => void;
+    readonly onReady: (scene: Scene, made: Awaited<ReturnType<typeof handoutOf>>) => void;
     readonly signal: AbortSignal;
   },
 ): Promise<void> {
@@ -56,14 +56,14 @@ export async function handOut(
   try {
     for (const scene of scenes) {
       if (signal.aborted) return;
-      told(scene, await call.handoutOf(scene));
+      onReady(scene, await call.handoutOf(scene));
     }
   } finally {
     end();
   }
 }
 
-export type { SearchProgress, ReproductionAnswer, Tested };
+export type { SearchProgress, ReproductionAnswer, RuleTestResult };
 
 const PROGRESS_MS = 250;
 
@@ -87,7 +87,7 @@ async function inThread<Answer>(
 }
 
 /** Like `inThread`, but also polls the thread for its progress. */
-async function watched<Answer, Progress>(
+async function withProgress<Answer, Progress>(
   work: (call: Call) => Promise<Answer>,
   progressOf: (call: Call) => Promise<Progress | null>,
   onProgress: (progress: Progress) => void,
@@ -116,7 +116,7 @@ export const searchReproduction = (
   onProgress: (progress: SearchProgress) => void,
   signal: AbortSignal,
 ): Promise<ReproductionAnswer | null> =>
-  watched(
+  withProgress(
     (call) => call.findReproduction(rule, from),
     (call) => call.reproductionProgress(),
     onProgress,
@@ -129,8 +129,8 @@ export const testRule = (
   text: string,
   onProgress: (progress: RefereeProgress) => void,
   signal: AbortSignal,
-): Promise<Tested | null> =>
-  watched(
+): Promise<RuleTestResult | null> =>
+  withProgress(
     (call) => call.testRule(exercise, text),
     (call) => call.ruleProgress(),
     onProgress,

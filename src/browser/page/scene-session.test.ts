@@ -8,13 +8,13 @@ import { PageSession } from './page-session.ts';
 import type { ConductorCalls } from '../protocol/protocol.ts';
 import { connect, type Port } from '../protocol/rpc.ts';
 import { newPageLab } from './page-lab.ts';
-import { labTaker, newSceneSession } from './scene-session.ts';
+import { labInstaller, newSceneSession } from './scene-session.ts';
 
 beforeEach(() => vi.stubGlobal('navigator', {}));
 afterEach(() => vi.unstubAllGlobals());
 
 /** Wraps a port so that the conductor's messages arrive only after some more frames have been requested. */
-function lateEar(port: Port, late: (heard: () => void) => void): Port {
+function delayedPort(port: Port, late: (heard: () => void) => void): Port {
   return {
     postMessage: (message) => port.postMessage(message),
     addEventListener: (type, listener) =>
@@ -28,7 +28,7 @@ async function pageWith(framesLate: number) {
   const { port1, port2 } = new MessageChannel();
   const queue: { heard: () => void; after: number }[] = [];
   let frames = 0;
-  const port = lateEar(port2, (heard) => queue.push({ heard, after: frames + framesLate }));
+  const port = delayedPort(port2, (heard) => queue.push({ heard, after: frames + framesLate }));
   serveConductor(port1, { loom: '0', build: '0', engine: '0', spawn: null });
   const caller = connect<ConductorCalls>(port);
   const session = new PageSession(caller);
@@ -110,7 +110,7 @@ test('a program hears that a scene’s cluster is in memory, and gets its own la
   const newLab = () => newPageLab(new PageSession(caller), caller, version);
   const own = newLab();
   let current = own;
-  const takeLab = labTaker(newLab(), (lab) => {
+  const takeLab = labInstaller(newLab(), (lab) => {
     const before = current;
     current = lab;
     return before;

@@ -17,7 +17,7 @@ import type { Done, Session } from '../protocol/session-types.ts';
 export type ScenePace = 'shown' | 'fast';
 
 /** The cluster's current time in milliseconds, and the number of commands issued so far. */
-export interface Standing {
+export interface SceneClock {
   readonly at: number;
   readonly commands: number;
 }
@@ -93,7 +93,7 @@ export function newSceneSession(
     /** Prevents any history of this cluster from branching off before the current moment. */
     fence: call.fence,
     /** Stops time and returns the current position. */
-    async standing(): Promise<Standing> {
+    async standing(): Promise<SceneClock> {
       await session.stand();
       const given = await call.evaluate("count('command/given')");
       return { at: await call.now(), commands: given.ok ? Number(given.value) : 0 };
@@ -106,7 +106,7 @@ export function newSceneSession(
  * Returns a function that installs the scene's lab as `window.lab` and returns an undo function. Only programs are told
  * that the cluster is in memory, because the page would treat that as a storage failure and show a warning.
  */
-export function labTaker(
+export function labInstaller(
   lab: BrowserLab,
   putLab: (lab: BrowserLab) => BrowserLab,
 ): () => () => void {

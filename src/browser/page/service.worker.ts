@@ -8,10 +8,10 @@ import type { LanguageMessage } from '../protocol/languages.ts';
 const worker = self as unknown as ServiceWorkerGlobalScope;
 const { scope } = worker.registration;
 /** Other copies of Loom on the same server have caches of their own. */
-const OURS = `loom ${scope} `;
-const CACHE = `${OURS}${__BUILD_ID__}`;
+const CACHE_PREFIX = `loom ${scope} `;
+const CACHE = `${CACHE_PREFIX}${__BUILD_ID__}`;
 /** After this long without a response, a cached copy is used if there is one. */
-const PATIENCE_MS = 4000;
+const TIMEOUT_MS = 4000;
 
 /** These file names contain a content hash, so their contents never change. */
 const ASSET = /^assets\/[\w.-]+-[\w-]{8}\.(?:js|css|webp|woff2|html|json)$/;
@@ -26,21 +26,21 @@ const pathOf = (url: string): string | null =>
   url.startsWith(scope) ? url.slice(scope.length).replace(/[?#].*/, '') : null;
 const isPage = (url: string): boolean => pathOf(url) === '' || pathOf(url) === 'index.html';
 
-worker.addEventListener('install', (event) => event.waitUntil(keepAll()));
+worker.addEventListener('install', (event) => event.waitUntil(cacheAll()));
 worker.addEventListener('activate', (event) => event.waitUntil(worker.clients.claim()));
 worker.addEventListener('message', (event) => {
   const data = event.data as string | LanguageMessage;
-  event.waitUntil(typeof data === 'string' ? welcome(data) : keepLanguage(data));
+  event.waitUntil(typeof data === 'string' ? pruneCaches(data) : cacheLanguage(data));
 });
 worker.addEventListener('fetch', (event) => {
   const { request } = event;
   const path = pathOf(request.url);
   if (request.method !== 'GET' || path === null || path === 'files.json') return;
   if (request.mode === 'navigate' && isPage(request.url))
-    event.respondWith(newestFirst(request, scope));
+    event.respondWith(networkFirst(request, scope));
   else if (path === 'favicon.svg' || path === 'licenses.txt')
-    event.respondWith(newestFirst(request, request.url));
-  else if (ASSET.test(path)) event.respondWith(keptFirst(request));
+    event.respondWith(networkFirst(request, request.url));
+  else if (ASSET.test(path)) event.respondWith(cacheFirst(request));
   else if (LESSON.test(path) && request.mode !== 'navigate') event.respondWith(lesson(event));
 });
 
@@ -58,30 +58,30 @@ const isFile = (name: string, { ok, headers }: Response): boolean =>
   ok && (name.endsWith('.html') || headers.get('content-type')?.includes('html') !== true);
 
 /** Caches all of these files, or none. */
-async function keepFiles(cache: Cache, names: string[]): Promise<void> {
+async function cacheFiles(cache: Cache, names: string[]): Promise<void> {
   await cache.addAll(names);
   for (const name of names) {
-    const kept = await cache.match(name, ANY);
-    if (kept !== undefined && isFile(name, kept)) continue;
+    const cached = await cache.match(name, ANY);
+    if (cached !== undefined && isFile(name, cached)) continue;
     await Promise.all(names.map((each) => cache.delete(each, ANY)));
     throw new Error(`The server sent a page in place of ${name}.`);
   }
 }
 
-async function keepLanguage({ language }: LanguageMessage): Promise<void> {
+async function cacheLanguage({ language }: LanguageMessage): Promise<void> {
   const cache = await caches.open(CACHE);
   for (const file of await filesOf(language))
-    if ((await cache.match(file, ANY)) === undefined) await keepFiles(cache, [file]);
+    if ((await cache.match(file, ANY)) === undefined) await cacheFiles(cache, [file]);
 }
 
-async function keepAll(): Promise<void> {
+async function cacheAll(): Promise<void> {
   const files = await filesOf(null);
   // Some hosts refuse the bare folder, and others redirect `index.html` to it.
   let page = await fetch(scope, { cache: 'no-cache' });
   if (!page.ok) page = await fetch(`${scope}index.html`, { cache: 'no-cache' });
   if (!page.ok) throw new Error(`The page cannot be fetched (status ${page.status}).`);
   const cache = await caches.open(CACHE);
-  await keepFiles(cache, files);
+  await cacheFiles(cache, files);
   await cache.put(scope, page);
   await worker.skipWaiting();
 }
@@ -90,40 +90,40 @@ async function keepAll(): Promise<void> {
  * Called when a page reports its build. Deletes older caches only if it is this build and the only Loom tab, because no
  * tab needs them then.
  */
-async function welcome(build: unknown): Promise<void> {
+async function pruneCaches(build: unknown): Promise<void> {
   await worker.clients.claim();
   const tabs = await worker.clients.matchAll({ type: 'window', includeUncontrolled: true });
   if (build !== __BUILD_ID__ || tabs.filter(({ url }) => isPage(url)).length > 1) return;
   // Caches are listed oldest first. A later one belongs to an update that is being installed.
   const names = await caches.keys();
   for (const name of names.slice(0, Math.max(0, names.indexOf(CACHE))))
-    if (name.startsWith(OURS)) await caches.delete(name);
+    if (name.startsWith(CACHE_PREFIX)) await caches.delete(name);
 }
 
-const keptFirst = async (request: Request): Promise<Response> =>
+const cacheFirst = async (request: Request): Promise<Response> =>
   (await caches.match(request, ANY)) ?? fetch(request);
 
 /** Caches lessons that Loom fetches from the same server. Requests from other pages are not cached. */
 async function lesson({ request, clientId }: FetchEvent): Promise<Response> {
   const client = await worker.clients.get(clientId);
   if (client === undefined || !isPage(client.url)) return fetch(request);
-  return newestFirst(request, request.url);
+  return networkFirst(request, request.url);
 }
 
 /** The request is never aborted, because that would also cut off a body that is still arriving. */
-async function newestFirst(request: Request, name: string): Promise<Response> {
+async function networkFirst(request: Request, name: string): Promise<Response> {
   const cache = await caches.open(CACHE);
-  const kept = await cache.match(name, ANY);
+  const cached = await cache.match(name, ANY);
   const fetching = fetch(request).then((response) => {
     // Redirects and password prompts are passed through, because the user could not sign in otherwise.
     const asksToSignIn = response.status === 401 && request.mode === 'navigate';
-    if (response.status >= 400 && !asksToSignIn) return kept ?? response;
+    if (response.status >= 400 && !asksToSignIn) return cached ?? response;
     if (!LESSON.test(pathOf(name) ?? '')) return response;
-    if (!isFile(name, response)) return kept ?? response;
+    if (!isFile(name, response)) return cached ?? response;
     cache.put(name, response.clone()).catch(() => undefined);
     return response;
   });
-  if (kept === undefined) return fetching;
-  const late = new Promise<Response>((resolve) => setTimeout(() => resolve(kept), PATIENCE_MS));
-  return Promise.race([fetching.catch(() => kept), late]);
+  if (cached === undefined) return fetching;
+  const late = new Promise<Response>((resolve) => setTimeout(() => resolve(cached), TIMEOUT_MS));
+  return Promise.race([fetching.catch(() => cached), late]);
 }

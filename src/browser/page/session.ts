@@ -10,7 +10,7 @@ import { startConductor, type ConductorThread } from '../worker/conductor-thread
 import type { BrowserLab } from '../protocol/browser-lab.ts';
 import { newPageLab } from './page-lab.ts';
 import { PageSession } from './page-session.ts';
-import { answersOfEnded, type ConductorCalls, type OpenRequest } from '../protocol/protocol.ts';
+import { crashFallbacks, type ConductorCalls, type OpenRequest } from '../protocol/protocol.ts';
 import { connect, type Caller } from '../protocol/rpc.ts';
 import type { SceneSession } from './scene-session.ts';
 import type { Session } from '../protocol/session-types.ts';
@@ -49,7 +49,7 @@ const AGAIN_MS = 30_000;
 /** Replaces a crashed conductor thread with a new one, which opens the same cluster. */
 async function replaceEnded(
   first: ConductorThread,
-  { session, caller, request }: Ends & { readonly request: Omit<OpenRequest, 'link'> },
+  { session, caller, request }: Connection & { readonly request: Omit<OpenRequest, 'link'> },
   signal: AbortSignal,
 ): Promise<void> {
   let conductor = first;
@@ -62,7 +62,7 @@ async function replaceEnded(
     const soon =
       replacedMs !== null &&
       (phase.name !== 'running' || performance.now() - replacedMs < AGAIN_MS);
-    caller.disconnect(answersOfEnded(endedWords()), new Error(endedWords()));
+    caller.disconnect(crashFallbacks(endedWords()), new Error(endedWords()));
     // This is the new thread's first call, so all others wait behind it.
     session.reopen({
       ...request,
@@ -95,12 +95,12 @@ function putLab(lab: BrowserLab): BrowserLab {
 }
 
 /** The page's connection to a conductor's thread. */
-interface Ends {
+interface Connection {
   readonly session: PageSession;
   readonly caller: Caller<ConductorCalls>;
 }
 
-function connectTo({ port }: ConductorThread): Ends {
+function connectTo({ port }: ConductorThread): Connection {
   const caller = connect<ConductorCalls>(port);
   const session = new PageSession(caller);
   session.hear(port);
@@ -111,7 +111,7 @@ function connectTo({ port }: ConductorThread): Ends {
 export async function openSceneSession(
   search: string,
 ): Promise<{ on: SceneSession; takeLab: () => () => void }> {
-  const { newSceneSession, labTaker } = await import('./scene-session.ts');
+  const { newSceneSession, labInstaller } = await import('./scene-session.ts');
   const conductor = await startConductor();
   const { session, caller } = connectTo(conductor);
   const lab = newPageLab(session, caller, VERSION);
@@ -125,7 +125,7 @@ export async function openSceneSession(
   const named = new URLSearchParams(search).get('edition');
   const edition = named === null ? undefined : await caller.call.chooseEdition(named);
   const on = newSceneSession(session, caller, close, edition);
-  return { on, takeLab: labTaker(lab, putLab) };
+  return { on, takeLab: labInstaller(lab, putLab) };
 }
 
 /**
@@ -133,26 +133,26 @@ export async function openSceneSession(
  * `clients`, `pds`, `zones`, `seed` and settings.
  */
 function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, 'link'> {
-  const whole = (name: string, otherwise: number) => {
+  const integerParam = (name: string, otherwise: number) => {
     const given = query.get(name) ?? '';
     return /^\d{1,10}$/.test(given) ? Number(given) : otherwise;
   };
   const memory = query.get('storage') === 'memory';
   const host = query.get('host');
-  const zones = Math.min(Math.max(whole('zones', 1), 1), 3);
+  const zones = Math.min(Math.max(integerParam('zones', 1), 1), 3);
   return {
     memory: memory ? t('The page’s address says storage=memory.') : null,
     host: host === 'one' || host === 'workers' ? host : null,
     edition: query.get('edition'),
     first: {
-      stores: Math.min(Math.max(whole('stores', 3), 1), 7),
-      clients: Math.min(Math.max(whole('clients', zones), 1), 4),
-      seed: whole('seed', rng()) % 2 ** 32,
+      stores: Math.min(Math.max(integerParam('stores', 3), 1), 7),
+      clients: Math.min(Math.max(integerParam('clients', zones), 1), 4),
+      seed: integerParam('seed', rng()) % 2 ** 32,
       // A link with a seed gives the same run as a script with that seed.
       settings: {
         ...withPds(
           withZones(query.has('seed') ? {} : PAGE_SETTINGS, zones),
-          [3, 5].find((pds) => pds === whole('pds', 1)),
+          [3, 5].find((pds) => pds === integerParam('pds', 1)),
         ),
         ...settingsIn(query),
       },

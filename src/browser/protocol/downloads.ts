@@ -28,7 +28,7 @@ const waiting = new Set<() => void>();
 const listeners = new Set<Listener>();
 let mode: 'waits' | 'once' | 'background' | 'startup' = 'waits';
 
-const tell: Listener = (news) => listeners.forEach((listener) => listener(news));
+const notify: Listener = (news) => listeners.forEach((listener) => listener(news));
 
 export function onDownloads(listener: Listener): () => void {
   listeners.add(listener);
@@ -40,9 +40,9 @@ export const isStalled = (): boolean => waiting.size > 0;
 /** Counts as stalled until Try again calls `resume`, or until the returned function is called. */
 export function stall(resume: () => void): () => void {
   waiting.add(resume);
-  tell('stalled');
+  notify('stalled');
   return () => {
-    if (waiting.delete(resume) && !isStalled()) tell('resumed');
+    if (waiting.delete(resume) && !isStalled()) notify('resumed');
   };
 }
 
@@ -60,7 +60,7 @@ export const settledOrStalled = (needed: Promise<unknown>): Promise<void> =>
 export function retryDownloads(): void {
   const resumes = [...waiting];
   waiting.clear();
-  tell('resumed');
+  notify('resumed');
   for (const resume of resumes) resume();
 }
 
@@ -91,7 +91,7 @@ async function fetchFile(address: string): Promise<void> {
     if (!isFile(response)) throw new NotLoaded(address);
   } catch {
     failed.add(address);
-    tell('failed');
+    notify('failed');
     throw new NotLoaded(address);
   } finally {
     fetching.delete(address);

@@ -18,29 +18,29 @@ export interface LanguageMessage {
   readonly language: string;
 }
 
-let spoken = ENGLISH_CODE;
-let wanted = ENGLISH_CODE;
+let current = ENGLISH_CODE;
+let requested = ENGLISH_CODE;
 
-export const spokenCode = (): string => spoken;
+export const languageCode = (): string => current;
 
 /** Rejects, and changes nothing, if the language cannot be loaded. Of calls that overlap, the last one wins. */
-export async function speak(code: string): Promise<void> {
-  wanted = code;
+export async function switchLanguage(code: string): Promise<void> {
+  requested = code;
   const loaded = await tryOnce(() => loaders[code]?.());
-  if (code !== wanted || code === spoken) return;
-  spoken = code;
+  if (code !== requested || code === current) return;
+  current = code;
   setLanguage(loaded?.language ?? ENGLISH);
 }
 
 /** Sends this thread's language to a worker, now and after each change. Returns a function that unsubscribes. */
-export function tellLanguage(worker: Port): () => void {
-  const tell = (): void => worker.postMessage({ language: spoken } satisfies LanguageMessage);
-  if (spoken !== ENGLISH_CODE) tell();
+export function sendLanguage(worker: Port): () => void {
+  const tell = (): void => worker.postMessage({ language: current } satisfies LanguageMessage);
+  if (current !== ENGLISH_CODE) tell();
   return onLanguageChange(tell);
 }
 
 /** The worker's side of `sendLanguage`. The returned function gives a promise while a language is loading, or null. */
-export function hearLanguage(page: Port): () => Promise<void> | null {
+export function receiveLanguage(page: Port): () => Promise<void> | null {
   let arriving: Promise<void> | null = null;
   page.addEventListener('message', ({ data }) => {
     const { language } = data as Partial<LanguageMessage>;
@@ -49,7 +49,7 @@ export function hearLanguage(page: Port): () => Promise<void> | null {
       if (arriving === loading) arriving = null;
     };
     // An answer in the wrong language is better than none.
-    const loading: Promise<void> = speak(language).then(arrive, arrive);
+    const loading: Promise<void> = switchLanguage(language).then(arrive, arrive);
     arriving = loading;
   });
   return () => arriving;

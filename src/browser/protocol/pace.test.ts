@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
-  addStretch,
+  addFrameSteps,
   behindOf,
   LONGEST_FRAME_MS,
   NO_LAG,
   noteLag,
   OPENING_SPEED,
   paceFrame,
-  STANDING,
+  STOPPED_PACE,
   type Lag,
 } from './pace.ts';
 
@@ -16,7 +16,7 @@ const opening = { speed: OPENING_SPEED, autoPace: false };
 
 /** The total virtual time requested by frames at these wall-clock times. */
 function total(walls: readonly number[], settings = opening): number {
-  let state = STANDING;
+  let state = STOPPED_PACE;
   let sum = 0;
   for (const wall of walls) {
     const paced = paceFrame(state, wall, settings);
@@ -50,7 +50,7 @@ test('a frame after a long gap counts as 100 ms', () => {
 });
 
 test('the first frame after standing still moves nothing, however late it comes', () => {
-  expect(paceFrame(STANDING, 987_654, opening).stretch).toEqual({ by: 0, idleBy: 0 });
+  expect(paceFrame(STOPPED_PACE, 987_654, opening).stretch).toEqual({ by: 0, idleBy: 0 });
 });
 
 test('a clock that steps back moves nothing back', () => {
@@ -63,7 +63,7 @@ test('very slow motion adds up: no frame is too short to count', () => {
 });
 
 test('auto pace may go ten times as far while nothing is under way, and no farther', () => {
-  const { state } = paceFrame(STANDING, 0, opening);
+  const { state } = paceFrame(STOPPED_PACE, 0, opening);
   const { stretch } = paceFrame(state, 16, { speed: OPENING_SPEED, autoPace: true });
   expect(stretch).toEqual({ by: 4000, idleBy: 40_000 });
 });
@@ -71,8 +71,8 @@ test('auto pace may go ten times as far while nothing is under way, and no farth
 test('frames that the engine had no time for are made up for by 100 ms at most', () => {
   const frame = { by: 4000, idleBy: 40_000 };
   const paced = { speed: OPENING_SPEED, autoPace: true };
-  expect(addStretch(frame, frame, paced)).toEqual({ by: 8000, idleBy: 80_000 });
-  expect(addStretch({ by: 24_000, idleBy: 240_000 }, frame, paced)).toEqual({
+  expect(addFrameSteps(frame, frame, paced)).toEqual({ by: 8000, idleBy: 80_000 });
+  expect(addFrameSteps({ by: 24_000, idleBy: 240_000 }, frame, paced)).toEqual({
     by: 25_000,
     idleBy: 250_000,
   });

@@ -14,7 +14,7 @@ export const OPENING_SPEED: Micros = 250_000;
 export const REAL_SPEED: Micros = 1_000_000;
 
 /** The amount of virtual time to advance in one frame. */
-export interface Stretch {
+export interface FrameStep {
   /** The amount to advance in any case. */
   readonly by: Micros;
   /** How far to advance while nothing is happening, stopping as soon as something does. At least `by`. */
@@ -28,7 +28,7 @@ export interface PaceState {
   readonly rest: number;
 }
 
-export const STANDING: PaceState = { wallMs: null, rest: 0 };
+export const STOPPED_PACE: PaceState = { wallMs: null, rest: 0 };
 
 export interface PaceSettings {
   readonly speed: Micros;
@@ -42,7 +42,7 @@ export function paceFrame(
   state: PaceState,
   wallMs: number,
   { speed, autoPace, napMs = 0 }: PaceSettings,
-): { readonly state: PaceState; readonly stretch: Stretch } {
+): { readonly state: PaceState; readonly stretch: FrameStep } {
   if (state.wallMs === null) return { state: { wallMs, rest: 0 }, stretch: { by: 0, idleBy: 0 } };
   const elapsed = Math.min(Math.max(wallMs - state.wallMs, 0), LONGEST_FRAME_MS + napMs);
   const due = (elapsed * speed) / 1000 + state.rest;
@@ -57,11 +57,11 @@ const idleFor = (by: Micros, wallMs: number): Micros =>
   by === 0 ? 0 : Math.max(by * AUTO_FACTOR, Math.floor((wallMs * IDLE_SPEED) / 1000));
 
 /** Merges two steps that the engine has not run yet. The result is capped at the longest frame. */
-export function addStretch(
-  a: Stretch,
-  b: Stretch,
+export function addFrameSteps(
+  a: FrameStep,
+  b: FrameStep,
   { speed, autoPace, napMs = 0 }: PaceSettings,
-): Stretch {
+): FrameStep {
   const most = Math.floor((LONGEST_FRAME_MS * speed) / 1000);
   const by = Math.min(a.by + b.by, most + Math.floor((napMs * speed) / 1000));
   return {
@@ -78,12 +78,12 @@ export interface Lag {
 
 export const NO_LAG: Lag = { asked: 0, reached: 0 };
 /** Older frames count less, so the average covers about the last 60 of them. */
-const FADING = 59 / 60;
+const DECAY = 59 / 60;
 
 export function noteLag(lag: Lag, asked: Micros, reached: Micros): Lag {
-  const total = lag.asked * FADING + asked;
+  const total = lag.asked * DECAY + asked;
   // An engine can make up for a late answer, but it gets no credit in advance.
-  return { asked: total, reached: Math.min(lag.reached * FADING + reached, total) };
+  return { asked: total, reached: Math.min(lag.reached * DECAY + reached, total) };
 }
 
 /** The factor by which time runs slower than requested: 1 if the engine keeps up, otherwise rounded to a half. */

@@ -5,28 +5,28 @@ import type { Mark } from '../../sim/mark.ts';
 import type { NodePlace } from './browser-lab.ts';
 import type { Value } from '../../base/expression.ts';
 import type { Evaluation } from '../../lab/conditions/evaluation.ts';
-import type { ReplicaAsked, ReplicaDisk } from '../../projections/pictures/inside/replica-disk.ts';
+import type { ReplicaQuery, ReplicaDisk } from '../../projections/pictures/inside/replica-disk.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { ImportAnswer, PageLab } from '../../lab/client/page-api.ts';
-import type { ProgramCall, Progress } from '../../lab/client/program-calls.ts';
+import type { ProgramCall, ProgramProgress } from '../../lab/client/program-calls.ts';
 import type { LinkMade } from '../../lab/recording/moment-link.ts';
 import type { Command } from '../../sim/command.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Cut } from '../../sim/replay.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
-import type { Stretch } from './pace.ts';
-import type { Answers } from './rpc.ts';
+import type { FrameStep } from './pace.ts';
+import type { FallbackResults } from './rpc.ts';
 import type {
   ClusterHistoryCalls,
   ClusterPlan,
   Clusters,
   Done,
-  Given,
+  IssueResult,
   Phase,
   PlaygroundCalls,
   SessionState,
-  TrafficWish,
+  TrafficRequest,
 } from './session-types.ts';
 import type { Allowance } from '../../lab/commands/allowance.ts';
 
@@ -97,7 +97,7 @@ export interface OpenRequest {
   /** The URL of a playground's WebSocket. The playground's cluster is opened instead of the user's own. */
   readonly feed?: string;
   /** If set, Traffic's cluster is opened instead of the user's own. */
-  readonly traffic?: TrafficWish | undefined;
+  readonly traffic?: TrafficRequest | undefined;
 }
 
 export interface PumpAnswer {
@@ -127,12 +127,12 @@ export interface ConductorCalls
   link(past: Cut | null): LinkMade;
   /** Opens a separate cluster at the linked moment. */
   openLink(link: string): Done;
-  switchCluster(wish: TrafficWish | string | null): Done;
+  switchCluster(target: TrafficRequest | string | null): Done;
   /**
    * Advances time for one frame: by a step, or for about as long as a frame lasts. With `onlyToGoal`, only if a condition
    * is pending.
    */
-  pump(stretch: Stretch | 'max', onlyToGoal: boolean): PumpAnswer;
+  pump(stretch: FrameStep | 'max', onlyToGoal: boolean): PumpAnswer;
   /** Saves the current time immediately, because the page is being hidden or closed. */
   leave(): void;
   /** Acknowledges that the page has processed this many more records. */
@@ -140,11 +140,11 @@ export interface ConductorCalls
   dismiss(notice: number): void;
   skipRerun(): void;
   loadRest(): void;
-  give(command: Command, mark?: Mark, allowance?: Allowance): Given;
+  give(command: Command, mark?: Mark, allowance?: Allowance): IssueResult;
   /** Starts a call of `window.lab`, and leaves it pending if it has to wait. */
-  'program.start'(id: number, call: ProgramCall): Progress;
+  'program.start'(id: number, call: ProgramCall): ProgramProgress;
   /** Moves time until a pending call has ended. */
-  'program.move'(): Progress;
+  'program.move'(): ProgramProgress;
   /** Like `until`, but frames advance time, so the user sees what happens along the way. Only one can be pending. */
   reach: PageLab['until'];
   /** Jumps straight to the condition that `reach` is waiting for. */
@@ -164,14 +164,14 @@ export interface ConductorCalls
   'playground.rejoin': PlaygroundCalls['rejoin'];
   'playground.pause': PlaygroundCalls['pause'];
   'playground.hold': PlaygroundCalls['hold'];
-  inside(asked: ReplicaAsked, cut: Cut): ReplicaDisk | null;
+  inside(asked: ReplicaQuery, cut: Cut): ReplicaDisk | null;
   nodes(): readonly NodePlace[];
   /** Ends a node's worker without notice. False if the node has no worker. */
   terminate(node: NodeId): boolean;
 }
 
 /** The fallback results of pending calls whose thread has crashed. Calls that are not listed are rejected. */
-export function answersOfEnded(reason: string) {
+export function crashFallbacks(reason: string) {
   const refused = { ok: false, kind: 'no-cluster', reason } as const;
   const unmet = { met: false, kind: 'no-cluster', at: 0, why: reason } as const;
   return {
@@ -222,11 +222,11 @@ export function answersOfEnded(reason: string) {
     'playground.rejoin': undefined,
     'playground.hold': undefined,
     'playground.pause': { ...refused, from: null, to: null, at: 0 },
-  } satisfies Answers<ConductorCalls>;
+  } satisfies FallbackResults<ConductorCalls>;
 }
 
 /** Between threads, a batch is packed (packed-records.ts). */
-export type News<Batch = readonly JournalRecord[]> =
+export type ConductorEvent<Batch = readonly JournalRecord[]> =
   | { readonly news: 'state'; readonly state: EngineState }
   /** Another history begins: with its first record, or with this world and what came after it. `shared` is set if it belongs to the same cluster, and counts the records that it has in common with the last one. */
   | { readonly news: 'reset'; readonly begin: World | null; readonly shared?: number }

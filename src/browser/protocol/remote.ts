@@ -9,7 +9,7 @@ import type { DemoView } from '../../projections/pictures/views/names.ts';
 export const EXACT_FRAME = 'loom-exact';
 export const FRAMES_PER_SECOND = 30;
 
-export interface ScenePlace {
+export interface RemoteSceneStatus {
   /** How many steps have been played. */
   readonly done: number;
   readonly steps: number;
@@ -34,7 +34,7 @@ export interface Remote {
   /** Switches large type on or off, and resolves once the page is drawn. */
   present(isOn: boolean): Promise<void>;
   /** Null if neither a scene nor a schedule is open. */
-  scene(): ScenePlace | Promise<ScenePlace> | null;
+  scene(): RemoteSceneStatus | Promise<RemoteSceneStatus> | null;
   /** Does what the Page Down key does in a presentation. */
   onward(): void;
   /** Returns why the address could not be opened, or null. */
@@ -43,9 +43,9 @@ export interface Remote {
   headline(words: string): void;
   evaluate(expression: string): Promise<Evaluation>;
   /** Highlights only these entities. Returns why one of them cannot be highlighted, or null. */
-  point(things: readonly string[]): Promise<string | null>;
+  point(entities: readonly string[]): Promise<string | null>;
   /** Returns the CSS selector for clicking an entity that can be highlighted, or null. */
-  selector(thing: string): Promise<string | null>;
+  selector(entity: string): Promise<string | null>;
 
   /** Resolves with null once this schedule is drawn, or with the reason why it is refused. */
   schedule(text: string, mode?: string): Promise<string | null>;

@@ -5,44 +5,44 @@ import { t } from '../../language/translate.ts';
 import { must } from '../../base/assert.ts';
 import { doJob } from '../../base/thread-pool.ts';
 import type { Exercise } from '../../exercises/exercise.ts';
-import type { checkTask } from '../../grading/judges.ts';
+import type { checkTask } from '../../grading/task-judges.ts';
 import type { StepPicture } from '../../exercises/reproduction-pictures.ts';
 import type { RefereeProgress, RuleVerdict } from '../../exercises/verdict.ts';
 import type { Film } from '../../grading/review-film.ts';
 import type { StudentRun } from '../../grading/review-runs.ts';
-import type { Judges } from '../../grading/marks.ts';
+import type { TaskJudges } from '../../grading/work-grader.ts';
 import { mistakeWords } from '../../projections/topics/wording/expression-mistake-words.ts';
 import type { handoutOf } from '../../scenes/handout.ts';
 import type { checkDraft } from '../../scenes/draft-check.ts';
 import type { StepSuggestions } from '../../scenes/questions/suggest-questions.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
-import type { Change } from '../../lab/verbs/verb.ts';
-import type { Playable } from '../../lab/what-if/frames.ts';
-import type { Voice } from '../../projections/topics/wording/voice.ts';
+import type { WhatIfChange } from '../../lab/verbs/verb.ts';
+import type { PlayableWhatIf } from '../../lab/what-if/frames.ts';
+import type { Perspective } from '../../projections/topics/wording/perspective.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { runTrial } from '../../scenes/range-or-hash.ts';
 import type { LessonProgress } from '../../scenes/from-run/reenact.ts';
 import type { sceneFromRun } from '../../scenes/from-run/scene-from-run.ts';
 import type { demoFromRun } from '../../scenes/from-run/demo-from-run.ts';
-import { endingOf } from '../../scenes/scene-ending.ts';
-import type { Move, Tried } from '../../scenes/scene-try.ts';
+import { playToEnding } from '../../scenes/scene-ending.ts';
+import type { HandleMove, TryResult } from '../../scenes/scene-try.ts';
 import { startTry, type TryPlayer } from '../../scenes/try-player.ts';
 import type { recordingOfScript } from '../../scenes/script-recording.ts';
 import type { SearchProgress } from '../../storm/shrink/find-reproduction.ts';
-import type { ReproductionAnswer } from '../../storm/shrink/tell-reproduction.ts';
-import { nextTask, type Answering } from './rpc.ts';
+import type { ReproductionAnswer } from '../../storm/shrink/reproduction-answer.ts';
+import { nextTask, type RpcHandlers } from './rpc.ts';
 
-export interface Tested {
+export interface RuleTestResult {
   readonly verdict: RuleVerdict;
   /** The figures for the verdict's reproduction, if it has one. */
   readonly pictures: readonly StepPicture[] | null;
 }
 
 export interface ReplayCalls {
-  gradeRun: Judges['run'];
-  markRule: Judges['rule'];
-  markPuzzle: Judges['puzzle'];
-  questionsOf: Judges['questions'];
+  gradeRun: TaskJudges['run'];
+  markRule: TaskJudges['rule'];
+  markPuzzle: TaskJudges['puzzle'];
+  questionsOf: TaskJudges['questions'];
   filmOf(scene: StudentRun['scene'], run: StudentRun | null): Film | null;
   checkTask: typeof checkTask;
   sceneFromRun: typeof sceneFromRun;
@@ -53,22 +53,22 @@ export interface ReplayCalls {
   checkDraft: typeof checkDraft;
   /** Steps that are not reached within `ms` of real time are left out. */
   suggestQuestions(scene: Scene, ms: number): StepSuggestions[];
-  endingOf: typeof endingOf;
+  endingOf: typeof playToEnding;
   runTrial: typeof runTrial;
   /** `Threads` gives this call its types. */
   experimentJob(kind: string, job: unknown): unknown;
   /** Starts an attempt, to which later calls of `playTry` apply. */
   startTry(...args: Parameters<typeof startTry>): TryPlayer['before'];
-  playTry(moves: readonly Move[]): Tried;
+  playTry(moves: readonly HandleMove[]): TryResult;
   /** Runs storms with the rule switched off, starting from this seed. */
   findReproduction(rule: string, from: number): ReproductionAnswer;
   reproductionProgress(): SearchProgress | null;
   /** Ends a search for a reproduction, or the test of a rule. */
   stopReproduction(): void;
-  testRule(exercise: Exercise, text: string): Tested;
+  testRule(exercise: Exercise, text: string): RuleTestResult;
   ruleProgress(): RefereeProgress | null;
   /** A newer call makes one that is still running fail. */
-  whatIf(recording: Recording, change: Change, voice: Voice): Playable;
+  whatIf(recording: Recording, change: WhatIfChange, perspective: Perspective): PlayableWhatIf;
   /** The completed fraction of the latest `whatIf`. */
   whatIfProgress(): number;
 }
@@ -77,21 +77,21 @@ export interface ReplayCalls {
 const BUSY_MS = 40;
 
 /** Returns a function that yields only after a period of work, because each yield waits for a timer. */
-export function rareBreaths(): () => Promise<void> {
-  let breathed = performance.now();
+export function throttledYield(): () => Promise<void> {
+  let yieldedMs = performance.now();
   return async () => {
-    if (performance.now() - breathed < BUSY_MS) return;
+    if (performance.now() - yieldedMs < BUSY_MS) return;
     // If there are no workers, this is the page's own thread, so long work pauses between its steps.
     await nextTask();
-    breathed = performance.now();
+    yieldedMs = performance.now();
   };
 }
 
-export function replayTable(): Answering<ReplayCalls> {
-  let loaded: Promise<Judges> | undefined;
+export function replayTable(): RpcHandlers<ReplayCalls> {
+  let loaded: Promise<TaskJudges> | undefined;
   const judges = () =>
-    (loaded ??= import('../../grading/judges.ts').then(({ judgesOf }) =>
-      judgesOf(__BUILD_ID__, rareBreaths()),
+    (loaded ??= import('../../grading/task-judges.ts').then(({ judgesOf }) =>
+      judgesOf(__BUILD_ID__, throttledYield()),
     ));
   let progress: SearchProgress | null = null;
   let testing: RefereeProgress | null = null;
@@ -101,8 +101,8 @@ export function replayTable(): Answering<ReplayCalls> {
   let comparing = { done: 0 };
   return {
     async findReproduction(rule, from) {
-      const { tellReproduction } = await import('../../storm/shrink/tell-reproduction.ts');
-      return tellReproduction(rule, from, __BUILD_ID__, async (now) => {
+      const { searchReproduction } = await import('../../storm/shrink/reproduction-answer.ts');
+      return searchReproduction(rule, from, __BUILD_ID__, async (now) => {
         progress = now;
         await nextTask();
         return isStopped ? 'stop' : undefined;
@@ -133,8 +133,8 @@ export function replayTable(): Answering<ReplayCalls> {
     markPuzzle: async (...args) => (await judges()).puzzle(...args),
     questionsOf: async (...args) => (await judges()).questions(...args),
     filmOf: async (scene, run) =>
-      (await import('../../grading/review-film.ts')).filmOf(scene, run, rareBreaths()),
-    checkTask: async (...args) => (await import('../../grading/judges.ts')).checkTask(...args),
+      (await import('../../grading/review-film.ts')).filmOf(scene, run, throttledYield()),
+    checkTask: async (...args) => (await import('../../grading/task-judges.ts')).checkTask(...args),
     async sceneFromRun(recording, options) {
       const making = await import('../../scenes/from-run/scene-from-run.ts');
       return making.sceneFromRun(recording, options, (now) => {
@@ -154,24 +154,24 @@ export function replayTable(): Answering<ReplayCalls> {
       const deadline = performance.now() + ms;
       return suggestQuestions(scene, () => performance.now() > deadline);
     },
-    endingOf,
+    endingOf: playToEnding,
     runTrial,
     experimentJob: async (kind, job) =>
       doJob((await import('../../experiments/jobs.ts')).JOBS, kind, job),
     startTry: async (...args) => (await (trying = startTry(...args))).before,
     playTry: async (moves) => (await (await must(trying, 'a try')).play(moves)).tried,
-    whatIf: async (recording, change, voice) => {
+    whatIf: async (recording, change, perspective) => {
       const mine = (comparing = { done: 0 });
-      let breathed = performance.now();
+      let yieldedMs = performance.now();
       const onProgress = async (done: number): Promise<void> => {
         mine.done = done;
-        if (performance.now() - breathed < BUSY_MS) return;
+        if (performance.now() - yieldedMs < BUSY_MS) return;
         await nextTask();
-        breathed = performance.now();
+        yieldedMs = performance.now();
         if (comparing !== mine) throw new Error(t('A newer comparison replaced this one.'));
       };
       const { playableWhatIf } = await import('../../lab/what-if/frames.ts');
-      return playableWhatIf(recording, change, { voice, onProgress });
+      return playableWhatIf(recording, change, { perspective, onProgress });
     },
     whatIfProgress: () => comparing.done,
   };

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { connect, serve } from './rpc.ts';
-import { DamagedData } from './stored.ts';
+import { DamagedData } from './open-database.ts';
 
 interface Calls {
   add(a: number, b: number): number;

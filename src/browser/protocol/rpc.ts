@@ -1,7 +1,7 @@
 // Typed RPC between two threads: one side serves a table of functions, and the other calls them and gets promises.
 // Arguments and results are plain data. A refusal is an ordinary result, and a thrown error is rethrown in the caller.
 
-import { DamagedData } from './stored.ts';
+import { DamagedData } from './open-database.ts';
 import { settledOrStalled } from './downloads.ts';
 import { beginWork } from './pending-work.ts';
 
@@ -19,7 +19,7 @@ type Calls<Table> = {
 };
 
 /** The handlers for a table of calls. Each may return its result directly or as a promise. */
-export type Answering<Table> = {
+export type RpcHandlers<Table> = {
   readonly [Name in keyof Table]: Table[Name] extends (...args: infer Args) => infer Answer
     ? (...args: Args) => Awaited<Answer> | Promise<Awaited<Answer>>
     : never;
@@ -44,7 +44,7 @@ interface SentError {
 /** Serves the calls that arrive on the port, replying to each as soon as it completes. `finish` post-processes each result. */
 export function serve<Table>(
   port: Port,
-  table: Answering<Table>,
+  table: RpcHandlers<Table>,
   finish: (call: string, value: unknown) => unknown = (_call, value) => value,
   /** Returns what a call must wait for, if anything. Later calls queue behind it to preserve order, unless a download fails. */
   prepare: (call: string, args: readonly unknown[]) => Promise<void> | null = () => null,
@@ -89,18 +89,18 @@ export interface Caller<Table> {
   /** Rejects all pending and future calls with this error, because the server is gone. */
   fail(error: Error): void;
   /** Queues new calls until `connect` attaches the next server. Pending calls resolve from `answers`, or are rejected. */
-  disconnect(answers: Answers<Table>, error: Error): void;
+  disconnect(answers: FallbackResults<Table>, error: Error): void;
   connect(port: Port): void;
 }
 
 /** The results that pending calls get when the server is gone. */
-export type Answers<Table> = {
+export type FallbackResults<Table> = {
   readonly [Name in keyof Table]?: Table[Name] extends (...args: never) => infer Answer
     ? Awaited<Answer>
     : never;
 };
 
-interface Waiting {
+interface PendingCall {
   readonly call: string;
   readonly resolve: (value: unknown) => void;
   readonly reject: (error: Error) => void;
@@ -108,13 +108,13 @@ interface Waiting {
 }
 
 export function connect<Table>(first: Port): Caller<Table> {
-  const waiting = new Map<number, Waiting>();
+  const waiting = new Map<number, PendingCall>();
   let port: Port | null = null;
   let queued: Request[] = [];
   let failed: Error | null = null;
   let calls = 0;
   let isAbandoned = false;
-  const hear = (event: MessageEvent) => {
+  const onMessage = (event: MessageEvent) => {
     const answer = event.data as Answer;
     if (answer.answer === undefined) return;
     const waiter = waiting.get(answer.answer);
@@ -125,7 +125,7 @@ export function connect<Table>(first: Port): Caller<Table> {
   };
   const attach = (next: Port): void => {
     port = next;
-    port.addEventListener('message', hear);
+    port.addEventListener('message', onMessage);
     port.start?.();
     for (const request of queued.splice(0)) port.postMessage(request);
   };

@@ -7,22 +7,22 @@ import type { SettingChanges } from '../../tikv/config.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { GivenAt, Switched } from '../../lab/histories/histories.ts';
 import type { History } from '../../lab/histories/history.ts';
-import type { NumberedHistory } from '../../lab/histories/shelf.ts';
+import type { NumberedHistory } from '../../lab/histories/history-storage.ts';
 import type { RunAnswer, UntilAnswer } from '../../lab/verbs/answers.ts';
 import type { Divergence } from '../../lab/recording/divergence.ts';
-import type { PlaygroundStatus } from '../../lab/recording/feed.ts';
-import type { Linking } from '../../lab/lab.ts';
+import type { FeedStatus } from '../../lab/recording/feed.ts';
+import type { LinkProgress } from '../../lab/lab.ts';
 import type { Read } from '../../lab/recording/recording-format.ts';
 import type { LinkMade } from '../../lab/recording/moment-link.ts';
 import type { Command } from '../../sim/command.ts';
 import type { Violation } from '../../sim/judges/judge.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import type { ReplicaAsked, ReplicaDisk } from '../../projections/pictures/inside/replica-disk.ts';
+import type { ReplicaQuery, ReplicaDisk } from '../../projections/pictures/inside/replica-disk.ts';
 import type { Cut } from '../../sim/replay.ts';
 import type { Allowance } from '../../lab/commands/allowance.ts';
 
-export type Rerun = 'own' | 'opened' | 'trial';
+export type RerunKind = 'own' | 'opened' | 'trial';
 
 /** The page's phase. Every phase except `running` is drawn over the cluster or in its place. */
 export type Phase =
@@ -33,7 +33,7 @@ export type Phase =
    */
   | {
       readonly name: 'rerunning';
-      readonly whose: Rerun;
+      readonly whose: RerunKind;
       readonly done: Micros;
       readonly of: Micros;
     }
@@ -48,7 +48,7 @@ export type Phase =
   | { readonly name: 'failed'; readonly why: 'bug' | 'storage-full'; readonly reason: string };
 
 /** Why a cluster continues from its disks with a new history. With `other-build`, another version's history does not replay. */
-export type NewHistory = 'other-build' | 'disks-differ' | 'unreadable' | 'skipped';
+export type NewHistoryReason = 'other-build' | 'disks-differ' | 'unreadable' | 'skipped';
 
 /** A one-time message for the user. It stays until `dismiss` is called. */
 export type Notice = { readonly id: number } & (
@@ -61,7 +61,7 @@ export type Notice = { readonly id: number } & (
   /** All data is there, from the disks. Their history could not be run again, and a new one has begun. */
   | {
       readonly kind: 'history-begins-anew';
-      readonly why: NewHistory;
+      readonly why: NewHistoryReason;
       /** The location and nature of the damage, for a bug report. Null if nothing is damaged. */
       readonly reason: string | null;
     }
@@ -109,7 +109,7 @@ export interface ClusterInfo {
 }
 
 /** Which of Traffic's clusters to open. */
-export interface TrafficWish {
+export interface TrafficRequest {
   /** Null if any seed will do. */
   readonly seed: number | null;
   /** The cluster that this tab had open last. */
@@ -120,7 +120,7 @@ export interface TrafficWish {
 export type Speed = Micros | 'max';
 
 /** The state of this tab's connection to the playground named in its URL. */
-export interface Following extends PlaygroundStatus {
+export interface PlaygroundConnection extends FeedStatus {
   /**
    * `absent` means that no playground serves this page, `private` that the user changed the past or opened something
    * else, and `differs` that the replay produced another hash. In any state but `following`, the cluster is an ordinary
@@ -139,7 +139,7 @@ export interface Following extends PlaygroundStatus {
 /** A shorter lag would be over before the user could read a message about it. */
 const BEHIND_SECONDS = 2;
 
-export const isCatchingUp = (following: Following | null): boolean =>
+export const isCatchingUp = (following: PlaygroundConnection | null): boolean =>
   (following?.behind ?? 0) >= BEHIND_SECONDS;
 
 export const pauseWarning = (): string => t('Your program may time out while time is paused.');
@@ -178,21 +178,21 @@ export interface SessionState {
   readonly behind: number;
   readonly notices: readonly Notice[];
   /** Set while the recording is being replayed in memory to create a link to a past moment. */
-  readonly linking: Linking | null;
+  readonly linking: LinkProgress | null;
   /** The progress, in rows, of writing a history's large disks. Time is stopped meanwhile. */
   readonly filling: { readonly done: number; readonly of: number } | null;
   /** The invariant violations in this history, oldest first. Time stopped at each of them. */
-  readonly violations: readonly Objection[];
+  readonly violations: readonly ProvenViolation[];
   /** The edition of the engine that this history began with. */
   readonly edition: number;
   /** The histories of the open cluster, with the live one. */
   readonly histories: readonly History[];
   /** Null unless the page's URL names a playground. */
-  readonly playground: Following | null;
+  readonly playground: PlaygroundConnection | null;
 }
 
 /** An invariant violation with the records that prove it, as far as they are still buffered. The violating record is first. */
-export interface Objection {
+export interface ProvenViolation {
   readonly violation: Violation;
   readonly witnesses: readonly JournalRecord[];
 }
@@ -215,7 +215,7 @@ export interface RecordListener {
 }
 
 /** A command was accepted, with the number of the operation if it started one, or refused with an explanation. */
-export type Given = Read<{ readonly op: number | null }>;
+export type IssueResult = Read<{ readonly op: number | null }>;
 
 export type Done = Read<unknown>;
 
@@ -322,7 +322,7 @@ export interface Session {
    * Opens Traffic's cluster or, for null, the user's own, creating it if needed. A string is the id of any cluster. A
    * cluster that was left this way, or for a new cluster, later resumes without a power cut.
    */
-  switchCluster(wish: TrafficWish | string | null): Promise<Done>;
+  switchCluster(target: TrafficRequest | string | null): Promise<Done>;
   /** Whether frames move time. In an exact demo they never do, even while the page shows that it is playing. */
   readonly runsByItself: () => boolean;
   /** A counter that increases whenever a program acts or advances time through `window.lab`. Reads do not count. */
@@ -364,7 +364,7 @@ export interface Session {
   dismiss(notice: number): void;
 
   /** Issues a command. A refusal suggests only what the allowance permits, but the caller must check the command against it. */
-  give(command: Command, mark?: Mark, allowance?: Allowance): Promise<Given>;
+  give(command: Command, mark?: Mark, allowance?: Allowance): Promise<IssueResult>;
   /** Runs a console line, as `window.lab.run` does. A line that exceeds the allowance is refused. */
   run(line: string, allowance?: Allowance): Promise<unknown>;
 
@@ -377,7 +377,7 @@ export interface Session {
   loadRest(): void;
 
   /** What a replica has on its disk at a moment, synced or not. Null if no cluster runs. */
-  inside(asked: ReplicaAsked, cut: Cut): Promise<ReplicaDisk | null>;
+  inside(asked: ReplicaQuery, cut: Cut): Promise<ReplicaDisk | null>;
 
   readonly clusters: Clusters;
   readonly histories: ClusterHistoryCalls;

@@ -10,7 +10,7 @@ export const isAllStored = ({ storage, isBehindOnStoring, notices }: EngineState
   notices.every(({ kind }) => kind !== 'nothing-stored');
 
 /** Suggests how to free space, mentioning only things that exist to be deleted. */
-export function roomAdvice({ otherClusters, deleted, histories }: EngineState): string {
+export function freeSpaceAdvice({ otherClusters, deleted, histories }: EngineState): string {
   if (otherClusters > 0 || deleted !== null)
     return t('To make room, delete another cluster for good.');
   return histories.length > 1
@@ -18,5 +18,5 @@ export function roomAdvice({ otherClusters, deleted, histories }: EngineState): 
     : t('To make room, free some space on this device.');
 }
 
-export const gaveWayWords = (): string =>
+export const upgradeWords = (): string =>
   t('A newer version of Loom needs the databases, so this tab stored its work and closed them.');

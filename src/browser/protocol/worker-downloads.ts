@@ -9,7 +9,7 @@ interface DownloadMessage {
 }
 
 /** The worker's side. */
-export function tellDownloads(page: Port): void {
+export function reportDownloads(page: Port): void {
   onDownloads((downloads) => page.postMessage({ downloads } satisfies DownloadMessage));
   page.addEventListener('message', ({ data }) => {
     if ((data as DownloadMessage).downloads === 'retry') retryDownloads();
@@ -17,7 +17,7 @@ export function tellDownloads(page: Port): void {
 }
 
 /** The page's side. Call the returned function when the worker has ended. */
-export function hearDownloads(worker: Port): () => void {
+export function watchDownloads(worker: Port): () => void {
   const retry = (): void => worker.postMessage({ downloads: 'retry' } satisfies DownloadMessage);
   let endStall: (() => void) | undefined;
   worker.addEventListener('message', ({ data }) => {

@@ -2,13 +2,16 @@ import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
 import { runLine } from '../../lab/run-line.ts';
 import { must } from '../../base/assert.ts';
-import { Lab } from '../../lab/lab.ts';
+import { ClusterLab } from '../../lab/lab.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { replay } from '../../sim/replay.ts';
-import { roomOf, skippingRoom } from '../../testing/harness/fakes/room-of.ts';
+import {
+  testRunningCluster,
+  replaySkippingCluster,
+} from '../../testing/harness/fakes/test-running-cluster.ts';
 import { checkpointBefore } from './checkpoints.ts';
-import { freshPlan, type ClusterEntry, type Home } from './cluster-list.ts';
+import { freshPlan, type ClusterEntry, type StoredCluster } from './cluster-list.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import { Judging } from '../worker/judging.ts';
 import { startNew } from '../worker/live-cluster.ts';
@@ -33,10 +36,10 @@ const EVERY = 4000;
 const never = () => expect.fail('the history goes on');
 
 test('a reload runs only what came after a checkpoint, and everybody knows the same as after all of it', async () => {
-  const home: Home = { entry, session: await SessionDb.open(entry.id) };
+  const home: StoredCluster = { entry, session: await SessionDb.open(entry.id) };
   // Simulate a slow machine, on which checkpoints are as rare as allowed.
   let ms = 0;
-  const first = roomOf({ checkpointEvery: EVERY, wallMs: () => (ms += 100) }).room;
+  const first = testRunningCluster({ checkpointEvery: EVERY, wallMs: () => (ms += 100) }).room;
   await first.run((around) => startNew(home, freshPlan(entry), around));
   const { lab } = must(first.running, 'a cluster');
   for (const line of [
@@ -59,7 +62,7 @@ test('a reload runs only what came after a checkpoint, and everybody knows the s
   // The amount of replay is bounded, however long the history is.
   expect(checkpoint.records).toBeGreaterThan(records - EVERY);
 
-  const quick = roomOf({ checkpointEvery: EVERY });
+  const quick = testRunningCluster({ checkpointEvery: EVERY });
   await quick.room.reopen(entry, home, { prepare: never, flip: never });
   const here = must(quick.room.running, 'a cluster');
   const reset = quick.news.findLast((each) => each.news === 'reset');
@@ -69,7 +72,7 @@ test('a reload runs only what came after a checkpoint, and everybody knows the s
   expect(here.lab.world.records).toBeGreaterThan(records);
   // Replaying the recording from its first record gives the same journal, world and judges.
   const recording = here.lab.conductor.recording();
-  const lab2 = new Lab({ loom: '0', build: 'same' });
+  const lab2 = new ClusterLab({ loom: '0', build: 'same' });
   const judging = new Judging(() => new InvariantMonitor());
   const onRecords = (batch: readonly JournalRecord[]): void => {
     lab2.take(batch);
@@ -90,7 +93,7 @@ test('a reload runs only what came after a checkpoint, and everybody knows the s
     ['same', true],
     ['updated', false],
   ] as const) {
-    const { room, news } = roomOf({ build: 'updated', engine, checkpointEvery: EVERY });
+    const { room, news } = testRunningCluster({ build: 'updated', engine, checkpointEvery: EVERY });
     await room.reopen(entry, home, { prepare: never, flip: never });
     const [first] = news.flatMap((each) => (each.news === 'records' ? each.batch : []));
     expect(first?.n !== 0).toBe(isCached);
@@ -103,9 +106,9 @@ test('a reload runs only what came after a checkpoint, and everybody knows the s
 
 test('checkpoints with full queues match the disks, and no later work changes a savepoint', async () => {
   const busy = { ...entry, id: 'busy', settings: { 'cpu.request-time': 20, 'cpu.queue-limit': 8 } };
-  const home: Home = { entry: busy, session: await SessionDb.open(busy.id) };
+  const home: StoredCluster = { entry: busy, session: await SessionDb.open(busy.id) };
   for (const isNew of [true, false, false]) {
-    const { room, news } = roomOf({ checkpointEvery: 1000 });
+    const { room, news } = testRunningCluster({ checkpointEvery: 1000 });
     if (isNew) await room.run((around) => startNew(home, freshPlan(busy), around));
     else await room.reopen(busy, home, { prepare: never, flip: never });
     // A checkpoint that differed from the disks would be dropped for a replay from the start.
@@ -125,14 +128,14 @@ test('checkpoints with full queues match the disks, and no later work changes a 
 
 test('a person who skips the replay goes on from the disks at once', async () => {
   const long = { ...entry, id: 'skipped' };
-  const home: Home = { entry: long, session: await SessionDb.open(long.id) };
-  const first = roomOf().room;
+  const home: StoredCluster = { entry: long, session: await SessionDb.open(long.id) };
+  const first = testRunningCluster().room;
   await first.run((around) => startNew(home, freshPlan(long), around));
   for (const line of ['wait until {leader("r1")}', 'put a 1', 'wait 20s'])
     expect(await runLine(must(first.running, 'a cluster').lab, line)).toMatchObject({ ok: true });
   await first.end();
 
-  const { room } = skippingRoom();
+  const { room } = replaySkippingCluster();
   const next = { ...long, generation: 2, last: 2 };
   const prepare = () => Promise.resolve({ ...home, entry: next });
   await room.reopen(long, home, { prepare, flip: () => Promise.resolve() });

@@ -7,9 +7,9 @@ import type { Plain } from '../../base/plain.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { DiskImage } from '../../tikv/node/node.ts';
-import type { Home } from './cluster-list.ts';
+import type { StoredCluster } from './cluster-list.ts';
 import { diskName } from './idb-disk.ts';
-import { openStored } from '../protocol/stored.ts';
+import { openStored } from '../protocol/open-database.ts';
 
 /** The components that read the journal and accumulate state that the newest records alone cannot rebuild. */
 export interface JournalReaders<Saved = unknown> {
@@ -34,27 +34,30 @@ export interface Checkpoint {
 /** The maximum number of records between checkpoints, except in a long wait. A reload replays them before the code warms up. */
 export const CHECKPOINT_EVERY = 50_000;
 /** While time passes slowly, checkpoints are up to this many times more frequent, but use at most this share of real time. */
-const OFTENER = 25;
+const SLOW_PACE_FACTOR = 25;
 const SHARE = 0.01;
 /** The delay before an extra checkpoint, so that a user who has just resumed from one does not wait for another. */
 const FIRST_AFTER_MS = 10_000;
 /** During a long wait, checkpoints are this many times farther apart. The end of the wait makes up for it. */
-const RARER = 4;
+const LONG_WAIT_FACTOR = 4;
 /** If it is cheap, a reload starts this far back, so that the page has some recent history to show. */
 const RECENT: Micros = 2_000_000;
 const FEW_RECORDS = 3000;
-const KEPT = 2;
+const MAX_STORED = 2;
 
 const STORE = 'checkpoints';
 /** A checkpoint's virtual time and record count. */
-type Place = readonly [at: Micros, records: number];
+type CheckpointKey = readonly [at: Micros, records: number];
 
-const open = ({ id, generation }: Home['entry'], create: boolean): Promise<IDBPDatabase | null> =>
+const open = (
+  { id, generation }: StoredCluster['entry'],
+  create: boolean,
+): Promise<IDBPDatabase | null> =>
   openStored(`loom/${id}/${generation}/${STORE}`, create, (fresh) => {
     fresh.createObjectStore(STORE);
   });
 
-export interface Timing {
+export interface CheckpointTiming {
   /** The record count at the newest checkpoint, and the maximum number of records between two checkpoints. */
   readonly last: number;
   readonly every: number;
@@ -65,11 +68,11 @@ export interface Timing {
 export class CheckpointSchedule {
   /** The record count at the last checkpoint that was taken or attempted. */
   #last: number;
-  readonly #timing: Timing;
+  readonly #timing: CheckpointTiming;
   /** The time from which the last checkpoint's cost is a small enough share of the elapsed time. */
   #cheapAtMs: number;
 
-  constructor(timing: Timing) {
+  constructor(timing: CheckpointTiming) {
     this.#last = timing.last;
     this.#timing = timing;
     this.#cheapAtMs = timing.last > 0 ? timing.wallMs() + FIRST_AFTER_MS : 0;
@@ -83,7 +86,7 @@ export class CheckpointSchedule {
   ): Promise<void> | null {
     const { every, wallMs } = this.#timing;
     const since = conductor.records - this.#last;
-    if (since < (rushes ? every * RARER : every / OFTENER)) return null;
+    if (since < (rushes ? every * LONG_WAIT_FACTOR : every / SLOW_PACE_FACTOR)) return null;
     const began = wallMs();
     if (since < every && began < this.#cheapAtMs) return null;
     this.#last = conductor.records;
@@ -94,7 +97,7 @@ export class CheckpointSchedule {
   }
 }
 
-export interface CheckpointOptions extends Timing {
+export interface CheckpointOptions extends CheckpointTiming {
   readonly engine: string;
   /** Returns a disk's contents once all pending writes are stored, or null if there is no such disk. */
   readonly imageOf: (disk: string) => Promise<DiskImage | null>;
@@ -102,14 +105,14 @@ export interface CheckpointOptions extends Timing {
 }
 
 export class Checkpoints {
-  readonly #home: Home;
+  readonly #home: StoredCluster;
   readonly #followers: JournalReaders;
   readonly #options: CheckpointOptions;
   readonly #schedule: CheckpointSchedule;
   #hasEnded = false;
   #stopReading: ((disks: null) => void) | null = null;
 
-  constructor(home: Home, followers: JournalReaders, options: CheckpointOptions) {
+  constructor(home: StoredCluster, followers: JournalReaders, options: CheckpointOptions) {
     this.#home = home;
     this.#followers = followers;
     this.#options = options;
@@ -164,10 +167,10 @@ export class Checkpoints {
       };
       this.#options.onTaken(conductor.now, checkpoint);
       const transaction = database.transaction(STORE, 'readwrite', { durability: 'relaxed' });
-      const place: Place = [conductor.now, conductor.records];
+      const place: CheckpointKey = [conductor.now, conductor.records];
       unwrap(transaction.store).put(checkpoint, [...place]);
       const places = await transaction.store.getAllKeys();
-      for (const old of places.slice(0, -KEPT)) unwrap(transaction.store).delete(old);
+      for (const old of places.slice(0, -MAX_STORED)) unwrap(transaction.store).delete(old);
       await transaction.done;
     } finally {
       database.close();
@@ -177,14 +180,14 @@ export class Checkpoints {
 
 /** Returns the checkpoint to start from for a reload that ends at `at`, or null if none is usable. */
 export async function checkpointBefore(
-  entry: Home['entry'],
+  entry: StoredCluster['entry'],
   at: Micros,
   engine: string,
 ): Promise<Checkpoint | null> {
   const database = await open(entry, false).catch(() => null);
   if (database === null) return null;
   try {
-    const places = (await database.getAllKeys(STORE)) as unknown as Place[];
+    const places = (await database.getAllKeys(STORE)) as unknown as CheckpointKey[];
     const place = bestOf(
       places.filter((each) => each[0] <= at),
       at,
@@ -203,7 +206,7 @@ export async function checkpointBefore(
 }
 
 /** Picks the newest checkpoint, or the previous one if that provides some recent history at little extra cost. */
-function bestOf(places: readonly Place[], at: Micros): Place | null {
+function bestOf(places: readonly CheckpointKey[], at: Micros): CheckpointKey | null {
   const newest = places.at(-1);
   const older = places.at(-2);
   if (newest === undefined) return null;

@@ -3,7 +3,7 @@ import 'fake-indexeddb/auto';
 import { openDB } from 'idb';
 import { beforeEach, expect, test } from 'vitest';
 import { setLanguage } from '../../language/translate.ts';
-import { ClusterList, LIST_NAME, openWholeList, type ClusterEntry } from './cluster-list.ts';
+import { ClusterList, LIST_NAME, openRepairedList, type ClusterEntry } from './cluster-list.ts';
 import { diskName, fillDisk } from './idb-disk.ts';
 
 beforeEach(() => {
@@ -57,7 +57,7 @@ test('a row that cannot be read does not count', async () => {
 test('databases without a row count as a cluster only if they hold something', async () => {
   await fillDisk(diskName('empty', 1, 's1'), {});
   await fillDisk(diskName('used', 1, 's1'), { meta: [['a', 1]] });
-  const { list, found } = await openWholeList();
+  const { list, found } = await openRepairedList();
   expect([found, await list.all()]).toMatchObject([1, [{ id: 'used' }]]);
 });
 

@@ -5,15 +5,15 @@
 
 import { type IDBPDatabase } from 'idb';
 import { must } from '../../base/assert.ts';
-import type { Opening } from '../../lab/first-writes.ts';
+import type { Opening } from '../../lab/sample-data/sample-writes.ts';
 import { t } from '../../language/translate.ts';
-import type { Plan, Recording } from '../../sim/recording.ts';
+import type { ClusterStart, Recording } from '../../sim/recording.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
-import { SessionDb, type Head } from './session-db.ts';
+import { SessionDb, type RecordingHeader } from './session-db.ts';
 import type { ClusterInfo, ClusterPlan } from '../protocol/session-types.ts';
 import { databasesUnder, isEmptyUnder } from './stored-rows.ts';
 import { deleteDatabase } from '../protocol/database-requests.ts';
-import { isClosed, openWithFormat, unlessDamaged } from '../protocol/stored.ts';
+import { isClosed, openWithFormat, unlessDamaged } from '../protocol/open-database.ts';
 
 /** Returns a default name for a cluster. It is translated once and then stored, so it keeps its original language. */
 const numberedName = (number: number): string => t('Cluster {number}', { number });
@@ -34,7 +34,7 @@ export interface ClusterEntry extends Omit<ClusterInfo, 'canUndo'> {
 }
 
 /** Identifies a stored cluster's current databases, and holds the connection to its session database. */
-export interface Home {
+export interface StoredCluster {
   readonly entry: Pick<ClusterEntry, 'id' | 'generation'>;
   readonly session: SessionDb;
 }
@@ -43,7 +43,7 @@ export interface Home {
 export const freshPlan = (
   { seed, stores, clients, settings }: ClusterEntry,
   edition = NEWEST_EDITION,
-): Plan => ({
+): ClusterStart => ({
   edition,
   seed,
   cluster: { stores, clients, settings },
@@ -84,7 +84,7 @@ export async function entryForRecording(
 }
 
 /** Returns a copy of the entry with the next unused generation number. */
-export const nextOf = (entry: ClusterEntry): ClusterEntry => ({
+export const nextGeneration = (entry: ClusterEntry): ClusterEntry => ({
   ...entry,
   generation: entry.last + 1,
   last: entry.last + 1,
@@ -241,7 +241,7 @@ export class ClusterList {
  * `found` counts those clusters. `own` is the row of the cluster that runs in this tab. Throws DamagedData if a newer
  * version of Loom wrote the list.
  */
-export async function openWholeList(
+export async function openRepairedList(
   own: ClusterEntry | null = null,
 ): Promise<{ list: ClusterList; found: number }> {
   let list = await unlessDamaged(ClusterList.open());
@@ -317,13 +317,13 @@ async function entryFrom(id: string, name: string): Promise<ClusterEntry | null>
 }
 
 /** Returns the header of each recording, keyed by generation, or an empty map if the database cannot be opened. */
-async function headsOf(id: string): Promise<ReadonlyMap<number, Head>> {
+async function headsOf(id: string): Promise<ReadonlyMap<number, RecordingHeader>> {
   const session = await SessionDb.open(id).catch(() => null);
   if (session === null) return new Map();
   return session.heads().finally(() => session.close());
 }
 
-const WHOLE = ['created', 'seed', 'stores', 'clients', 'generation', 'last'] as const;
+const INTEGER_FIELDS = ['created', 'seed', 'stores', 'clients', 'generation', 'last'] as const;
 
 function isEntry(row: unknown): row is ClusterEntry {
   const entry = row as Partial<ClusterEntry> | null | undefined;
@@ -331,7 +331,7 @@ function isEntry(row: unknown): row is ClusterEntry {
     typeof entry?.id === 'string' &&
     typeof entry.name === 'string' &&
     typeof entry.settings === 'object' &&
-    WHOLE.every((field) => Number.isSafeInteger(entry[field])) &&
+    INTEGER_FIELDS.every((field) => Number.isSafeInteger(entry[field])) &&
     (entry.aside === null || Number.isSafeInteger(entry.aside))
   );
 }

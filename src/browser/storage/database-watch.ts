@@ -4,7 +4,7 @@
 // that is still open after five seconds closes anyway.
 
 import type { IDBPDatabase } from 'idb';
-import { openStored } from '../protocol/stored.ts';
+import { openStored } from '../protocol/open-database.ts';
 
 export interface Interruption {
   /** `lost` means that the database was force-closed or deleted, and `upgrade` that a newer Loom is waiting for it. */

@@ -2,7 +2,7 @@
 // rows, and IndexedDB takes far longer to write a row than to read it.
 
 import { equalPlain, type Plain } from '../../base/plain.ts';
-import { orderOf } from '../../sim/memory-disk.ts';
+import { sortKeyOf } from '../../sim/memory-disk.ts';
 import {
   DISK_STORES,
   type DiskImage,
@@ -33,7 +33,7 @@ function changesIn(store: DiskStore, before: Rows, after: Rows): DiskOp[] {
   const deleteUpTo = (to: DiskKey | null): void => {
     const first = before[next];
     if (to === null) next = before.length;
-    else while (next < before.length && orderOf(before[next]![0]) < orderOf(to)) next += 1;
+    else while (next < before.length && sortKeyOf(before[next]![0]) < sortKeyOf(to)) next += 1;
     if (first !== undefined && first !== before[next])
       ops.push({ type: 'delete-range', store, from: first[0], to });
   };

@@ -5,35 +5,38 @@
 
 import { unwrap, type IDBPDatabase } from 'idb';
 import { must } from '../../base/assert.ts';
-import { compareKeys } from '../../sim/key.ts';
+import { compareKeys } from '../../sim/input-key.ts';
 import type { DiskBackend } from '../../sim/host.ts';
 import { MemoryDisk } from '../../sim/memory-disk.ts';
 import type { DiskImage, DiskOp } from '../../tikv/node/node.ts';
-import type { Home } from './cluster-list.ts';
+import type { StoredCluster } from './cluster-list.ts';
 import type { DatabaseWatch } from './database-watch.ts';
 import { FinalWrites } from './final-writes.ts';
 import { IdbDisk, type DiskWrites } from './idb-disk.ts';
-import type { Clock } from './session-db.ts';
-import { isQuotaExceeded, openStored, reasonOf } from '../protocol/stored.ts';
+import type { StoredClock } from './session-db.ts';
+import { isQuotaExceeded, openStored, reasonOf } from '../protocol/open-database.ts';
 
 /** Writes by disk name. */
 type Writes = Map<string, FinalWrites>;
 
 interface Group {
   /** The instant that all disks have reached once they have this group. */
-  readonly clock: Clock;
+  readonly clock: StoredClock;
   readonly writes: DiskWrites;
 }
 
 const GROUPS = 'groups';
 const relaxed = { durability: 'relaxed' } as const;
 /** Writes are flushed to the disks when this many have accumulated, or after a period without new ones. */
-const MANY = 20_000;
+const FLUSH_THRESHOLD = 20_000;
 const PERIOD_MS = 500;
 /** Under a steady load, the flush waits this many periods. By then, most writes have been overwritten or compacted away. */
 const PERIODS_MAX = 10;
 
-const open = ({ id, generation }: Home['entry'], create: boolean): Promise<IDBPDatabase | null> =>
+const open = (
+  { id, generation }: StoredCluster['entry'],
+  create: boolean,
+): Promise<IDBPDatabase | null> =>
   openStored(`loom/${id}/${generation}/log`, create, (fresh) => {
     fresh.createObjectStore(GROUPS);
   });
@@ -45,7 +48,7 @@ export class LogRefused extends Error {
 
 export interface DiskLogOptions {
   /** Returns the cluster's current position in time. */
-  readonly stand: () => Clock;
+  readonly stand: () => StoredClock;
   /** Called with the error when the browser rejects writes and the cluster has to wait, and with null when it resumes. */
   readonly onStuck: (error: unknown) => void;
   readonly watch: DatabaseWatch;
@@ -53,12 +56,12 @@ export interface DiskLogOptions {
   readonly isLost: () => boolean;
 }
 
-const AGAIN_MS = 500;
+const RETRY_MS = 500;
 
 export class DiskLog {
   /** The known contents of the disks while a cluster starts. Reading a large disk again would take seconds. */
   readonly known = new Map<string, DiskImage>();
-  readonly #entry: Home['entry'];
+  readonly #entry: StoredCluster['entry'];
   readonly #options: DiskLogOptions;
   #database: Promise<IDBPDatabase> | null = null;
   /** The disks of running nodes. */
@@ -69,7 +72,7 @@ export class DiskLog {
   #filling: Writes = new Map();
   /** The writes that are in the log but not yet on the disks, and the last group among them. */
   #logged: Writes = new Map();
-  #last: { readonly n: number; readonly clock: Clock } | null = null;
+  #last: { readonly n: number; readonly clock: StoredClock } | null = null;
   /** The group that is being written, and the one that waits for it. */
   #writing: Promise<void> | null = null;
   #next: Promise<void> | null = null;
@@ -77,7 +80,7 @@ export class DiskLog {
   #timer: ReturnType<typeof setTimeout> | null = null;
   #isLeft = false;
 
-  constructor(entry: Home['entry'], options: DiskLogOptions) {
+  constructor(entry: StoredCluster['entry'], options: DiskLogOptions) {
     this.#entry = entry;
     this.#options = options;
   }
@@ -148,7 +151,7 @@ export class DiskLog {
         // The first failure may be a closing that the browser has not reported yet.
         const isStuck = tries > 0 || isQuotaExceeded(error);
         if (isStuck) onStuck(error);
-        await new Promise((again) => setTimeout(again, isStuck ? AGAIN_MS : 0));
+        await new Promise((again) => setTimeout(again, isStuck ? RETRY_MS : 0));
       }
   }
 
@@ -238,7 +241,7 @@ export class DiskLog {
       }, PERIOD_MS);
     };
     const size = [...this.#logged.values()].reduce((sum, each) => sum + each.size, 0);
-    if (size >= MANY) drain();
+    if (size >= FLUSH_THRESHOLD) drain();
     else wait(PERIODS_MAX);
   }
 
@@ -252,7 +255,7 @@ export class DiskLog {
     await this.#draining;
   }
 
-  async #drain({ n, clock }: { readonly n: number; readonly clock: Clock }): Promise<void> {
+  async #drain({ n, clock }: { readonly n: number; readonly clock: StoredClock }): Promise<void> {
     const writes = [...this.#logged].map(([disk, each]) => [disk, each.ops()] as const);
     this.#logged = new Map();
     await Promise.all(writes.map(([disk, ops]) => this.#insist(() => this.#writeTo(disk, ops))));
@@ -289,7 +292,10 @@ function addTo(writes: Writes, disk: string, ops: readonly DiskOp[]): void {
  * After a reload, brings the disks up to the end of the log. Returns that instant, or `clock` if that is later. A
  * missing disk stays missing.
  */
-export async function redoLog(entry: Home['entry'], clock: Clock): Promise<Clock> {
+export async function redoLog(
+  entry: StoredCluster['entry'],
+  clock: StoredClock,
+): Promise<StoredClock> {
   const database = await open(entry, false);
   if (database === null) return clock;
   try {
@@ -312,8 +318,8 @@ export async function redoLog(entry: Home['entry'], clock: Clock): Promise<Clock
 
 /** Leaves one group in the log of a stopped cluster, and returns the name of the log's database. */
 export async function replaceLog(
-  entry: Home['entry'],
-  clock: Clock,
+  entry: StoredCluster['entry'],
+  clock: StoredClock,
   writes: DiskWrites,
 ): Promise<string> {
   const database = must(await open(entry, true), 'the log');
@@ -328,6 +334,6 @@ function keepOnly(database: IDBPDatabase, group: Group): Promise<void> {
   return done;
 }
 
-const isLater = (a: Clock, b: Clock): boolean =>
+const isLater = (a: StoredClock, b: StoredClock): boolean =>
   a.at > b.at ||
   (a.at === b.at && a.after !== null && (b.after === null || compareKeys(a.after, b.after) > 0));

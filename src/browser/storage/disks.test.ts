@@ -1,6 +1,6 @@
 import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
-import { justAfter, startOf, type InputKey } from '../../sim/key.ts';
+import { justAfter, startOf, type InputKey } from '../../sim/input-key.ts';
 import type { TimedCommand } from '../../sim/recording.ts';
 import { cutPoint, findDisks, type FoundDisk } from './disks.ts';
 import { diskName, IdbDisk } from './idb-disk.ts';

@@ -1,22 +1,22 @@
 // Reads a stored cluster's disks after a reload: what each contains, and how far its last transaction got. lost-disks.ts
 // handles those that are missing or damaged.
 
-import type { InputKey } from '../../sim/key.ts';
-import { compareKeys, justAfter, startOf } from '../../sim/key.ts';
+import type { InputKey } from '../../sim/input-key.ts';
+import { compareKeys, justAfter, startOf } from '../../sim/input-key.ts';
 import type { TimedCommand } from '../../sim/recording.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { DiskImage } from '../../tikv/node/node.ts';
-import { diskName, eraOf, IdbDisk, type StoredWindow } from './idb-disk.ts';
+import { diskName, diskEpochOf, IdbDisk, type StoredWindow } from './idb-disk.ts';
 import type { Locks } from './locks.ts';
-import type { Clock } from './session-db.ts';
+import type { StoredClock } from './session-db.ts';
 import { deleteDatabase, reportIfSlow } from '../protocol/database-requests.ts';
-import { unlessDamaged } from '../protocol/stored.ts';
+import { unlessDamaged } from '../protocol/open-database.ts';
 
 export interface FoundDisk {
   readonly node: NodeId;
   /** The name of the disk's database. */
   readonly name: string;
-  readonly state: DiskState;
+  readonly state: DiskHealth;
   /** Null unless the disk is intact. */
   readonly image: DiskImage | null;
   readonly window: StoredWindow | null;
@@ -26,7 +26,7 @@ export interface FoundDisk {
  * A disk is `destroyed` by a command, `lost` if its database is missing or too damaged to show how far it got, and
  * `damaged` if its position is readable but some of its data is not.
  */
-export type DiskState = 'whole' | 'damaged' | 'lost' | 'destroyed';
+export type DiskHealth = 'whole' | 'damaged' | 'lost' | 'destroyed';
 
 /**
  * Reads every node's current disk once no terminating worker holds it, and deletes the leftovers of destroyed disks.
@@ -50,7 +50,7 @@ export async function findDisks(
     try {
       const { state, image, window } = await readDisk(name);
       // A window from an earlier incarnation is already part of the history.
-      const current = window?.era === eraOf(node, commands);
+      const current = window?.era === diskEpochOf(node, commands);
       return { node, name, state, image, window: current ? window : null };
     } finally {
       release();
@@ -83,7 +83,7 @@ export interface CutPoint {
 }
 
 /** The latest start of a window in any database, or the clock if that is later. (determinism.md#power-cuts) */
-export function cutPoint(clock: Clock, disks: readonly FoundDisk[]): CutPoint {
+export function cutPoint(clock: StoredClock, disks: readonly FoundDisk[]): CutPoint {
   let until = clock.after === null ? startOf(0) : justAfter(clock.after);
   let at = clock.at;
   for (const { window } of disks) {

@@ -4,9 +4,9 @@
 import type { Conductor } from '../../sim/conductor.ts';
 import type { DiskImage } from '../../tikv/disk.ts';
 import type { SessionState } from '../protocol/session-types.ts';
-import type { Home } from './cluster-list.ts';
+import type { StoredCluster } from './cluster-list.ts';
 import { changeDisk, diskName, fillDisk, type DiskWrites } from './idb-disk.ts';
-import type { Images } from './lost-disks.ts';
+import type { DiskImages } from './lost-disks.ts';
 
 export type NamedDisks = readonly (readonly [name: string, image: DiskImage])[];
 export type OnFilling = (filling: SessionState['filling']) => void;
@@ -16,7 +16,11 @@ const SHOWN_FROM_ROWS = 5000;
 export const countRows = (disks: NamedDisks): number =>
   disks.flatMap(([, image]) => Object.values(image)).reduce((sum, rows) => sum + rows.length, 0);
 
-export function disksByName({ entry }: Home, conductor: Conductor, images: Images): NamedDisks {
+export function disksByName(
+  { entry }: StoredCluster,
+  conductor: Conductor,
+  images: DiskImages,
+): NamedDisks {
   const lives = new Map(conductor.generations());
   return images.map(([node, image]) => [
     diskName(entry.id, entry.generation, node, lives.get(node)),

@@ -1,7 +1,7 @@
 // Coalesces many writes to one disk, keeping only the last for each key. A log entry that was appended and then
 // compacted, or a commit index that moved a hundred times, costs the disk almost nothing.
 
-import { orderOf } from '../../sim/memory-disk.ts';
+import { sortKeyOf } from '../../sim/memory-disk.ts';
 import type { DiskOp, DiskStore } from '../../tikv/node/node.ts';
 
 type Range = Extract<DiskOp, { type: 'delete-range' }>;
@@ -20,15 +20,15 @@ export class FinalWrites {
         const rows = this.#rows.get(op.store) ?? new Map<string, DiskOp>();
         this.#rows.set(op.store, rows);
         const before = rows.size;
-        rows.set(orderOf(op.key), op);
+        rows.set(sortKeyOf(op.key), op);
         this.size += rows.size - before;
       }
   }
 
   #clear(range: Range): void {
     const { store } = range;
-    const from = orderOf(range.from);
-    const to = range.to === null ? null : orderOf(range.to);
+    const from = sortKeyOf(range.from);
+    const to = range.to === null ? null : sortKeyOf(range.to);
     const rows = this.#rows.get(store);
     if (rows !== undefined)
       for (const key of rows.keys())
@@ -39,7 +39,7 @@ export class FinalWrites {
     const place = `${store} ${from}`;
     const known = this.#ranges.get(place);
     const covers =
-      known !== undefined && (known.to === null || (to !== null && orderOf(known.to) >= to));
+      known !== undefined && (known.to === null || (to !== null && sortKeyOf(known.to) >= to));
     if (covers) return;
     this.#ranges.set(place, range);
     if (known === undefined) this.size += 1;

@@ -8,7 +8,7 @@ import { unwrap, type IDBPDatabase } from 'idb';
 import { assert, must } from '../../base/assert.ts';
 import { isPlain, type Plain } from '../../base/plain.ts';
 import type { DiskBackend } from '../../sim/host.ts';
-import type { InputKey } from '../../sim/key.ts';
+import type { InputKey } from '../../sim/input-key.ts';
 import type { TimedCommand } from '../../sim/recording.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import {
@@ -18,7 +18,7 @@ import {
   type DiskOp,
   type DiskStore,
 } from '../../tikv/node/node.ts';
-import { DamagedData, isClosed, openWithFormat } from '../protocol/stored.ts';
+import { DamagedData, isClosed, openWithFormat } from '../protocol/open-database.ts';
 
 /** The last window whose writes were committed, and the epoch of the node's incarnation that ran it. */
 export interface StoredWindow {
@@ -28,7 +28,7 @@ export interface StoredWindow {
 }
 
 /** Counts a node's restarts in the recording, so that windows from an earlier incarnation can be ignored. */
-export const eraOf = (node: NodeId, commands: readonly TimedCommand[]): number =>
+export const diskEpochOf = (node: NodeId, commands: readonly TimedCommand[]): number =>
   commands.filter(
     ({ command }) =>
       command.type === 'power-cut' || (command.type === 'restart' && command.node === node),
@@ -95,7 +95,7 @@ export class IdbDisk implements DiskBackend {
     const stored = await this.#read(LOOM, () => this.#database.get(LOOM, WINDOW));
     if (stored === undefined) return null;
     const { from, to, era } = (stored ?? {}) as Partial<StoredWindow>;
-    if (isInputKey(from) && isInputKey(to) && isWhole(era)) return { from, to, era };
+    if (isInputKey(from) && isInputKey(to) && isInteger(era)) return { from, to, era };
     throw new DamagedData(`${this.name}, loom`, 'The last window cannot be read.');
   }
 
@@ -249,13 +249,13 @@ function diskKey(store: DiskStore, stored: IDBValidKey): DiskKey | null {
   if (store === 'raft_log') {
     if (!Array.isArray(stored) || stored.length !== 2) return null;
     const [region, index] = stored;
-    return isWhole(region) && isWhole(index) ? [region, index] : null;
+    return isInteger(region) && isInteger(index) ? [region, index] : null;
   }
-  return typeof stored === 'string' || isWhole(stored) ? stored : null;
+  return typeof stored === 'string' || isInteger(stored) ? stored : null;
 }
 
-const isWhole = (value: unknown): value is number => Number.isSafeInteger(value);
+const isInteger = (value: unknown): value is number => Number.isSafeInteger(value);
 
 export function isInputKey(value: unknown): value is InputKey {
-  return Array.isArray(value) && value.length === 4 && value.every(isWhole);
+  return Array.isArray(value) && value.length === 4 && value.every(isInteger);
 }

@@ -1,7 +1,7 @@
 // Uses the browser's Web Locks to establish ownership across threads and tabs. A lock is also released when its holder's
 // thread ends for any reason, which is how a crashed worker is detected. (determinism.md#one-owner)
 
-import { own, type OwnershipOptions } from './ownership.ts';
+import { acquireOwnership, type OwnershipOptions } from './ownership.ts';
 
 /** Releases a lock immediately. */
 export type Release = () => void;
@@ -52,7 +52,7 @@ export const noLocks: Locks = {
 
 const CHANNEL = 'loom';
 /** How long a claim waits by default. A tab that is closing usually releases its lock much sooner. */
-export const PATIENCE_MS = 5000;
+export const CLAIM_TIMEOUT_MS = 5000;
 /** Without Web Locks, an owner has this long to answer. This is the only protection for a tab that runs an earlier release. */
 export const ANSWER_MS = 400;
 
@@ -62,7 +62,7 @@ const RETRY_MS = 1000;
  * `owned` means that another tab has shown that it owns the cluster. `unanswered` only means that the lock did not come
  * in time: its holder may be closing, busy or asleep, or the browser may be slow.
  */
-export type Claim =
+export type LockClaim =
   | { readonly status: 'granted'; readonly release: Release }
   | { readonly status: 'owned' | 'unanswered' };
 
@@ -78,12 +78,12 @@ export async function claim(
   locks: Locks,
   name: string,
   { onLost = () => undefined, signal: limit }: ClaimOptions = {},
-): Promise<Claim> {
+): Promise<LockClaim> {
   const channel = new BroadcastChannel(CHANNEL);
   const giveUp = new AbortController();
   const { signal } = giveUp;
   const stopWaiting = (): void => giveUp.abort('unanswered');
-  const timer = limit === undefined ? setTimeout(stopWaiting, PATIENCE_MS) : undefined;
+  const timer = limit === undefined ? setTimeout(stopWaiting, CLAIM_TIMEOUT_MS) : undefined;
   limit?.addEventListener('abort', stopWaiting);
   let isOwner = false;
   channel.addEventListener('message', ({ data }: MessageEvent<Record<string, string>>) => {
@@ -133,5 +133,7 @@ async function holdWithoutWebLocks(
   await new Promise((answered) => setTimeout(answered, ANSWER_MS));
   if (options.signal.aborted) return null;
   // Full storage cannot record an owner, but the user must still be able to delete a cluster to free space.
-  return own(name, options).catch(() => (options.signal.aborted ? null : () => undefined));
+  return acquireOwnership(name, options).catch(() =>
+    options.signal.aborted ? null : () => undefined,
+  );
 }

@@ -12,7 +12,7 @@ import type { FoundDisk } from './disks.ts';
 import { deleteDatabase } from '../protocol/database-requests.ts';
 import { fillDisk } from './idb-disk.ts';
 
-export type Images = readonly (readonly [NodeId, DiskImage])[];
+export type DiskImages = readonly (readonly [NodeId, DiskImage])[];
 
 /** Thrown when the disks do not match the replayed history. */
 export class DisksDiffer extends Error {
@@ -26,7 +26,7 @@ const isEmpty = (image: DiskImage | undefined): boolean => Object.keys(image ?? 
  * Returns the stores whose disks are gone if every Region can do without them, and otherwise none. Such a store's last
  * promises are unknown, so it must not return under its old ids if that can be avoided.
  */
-export function storesToSpare(found: readonly FoundDisk[], history: Images): NodeId[] {
+export function expendableStores(found: readonly FoundDisk[], history: DiskImages): NodeId[] {
   const held = new Map(history);
   const lost = found
     .filter(({ node, state }) => state === 'lost' && isStore(node) && !isEmpty(held.get(node)))
@@ -38,7 +38,7 @@ export function storesToSpare(found: readonly FoundDisk[], history: Images): Nod
 }
 
 /** The nodes whose disk is gone or damaged without having been destroyed. Clients are excluded, because they store nothing. */
-export const lostAmong = (disks: readonly FoundDisk[]): NodeId[] =>
+export const lostDisksOf = (disks: readonly FoundDisk[]): NodeId[] =>
   disks
     .filter(({ state }) => state === 'lost' || state === 'damaged')
     .map(({ node }) => node)
@@ -48,8 +48,8 @@ export const imagesOf = (disks: readonly FoundDisk[]): [NodeId, DiskImage][] =>
   disks.flatMap(({ node, image }) => (image === null ? [] : [[node, image]]));
 
 /** How much of the cluster's data can be served without the lost disks. */
-export function dataOn(disks: readonly FoundDisk[]): 'all' | 'some' | 'none' {
-  if (lostAmong(disks).length === 0) return 'all';
+export function availableData(disks: readonly FoundDisk[]): 'all' | 'some' | 'none' {
+  if (lostDisksOf(disks).length === 0) return 'all';
   const images = imagesOf(disks);
   const stores = images.map(([node]) => node).filter(isStore);
   if (stores.length === 0) return 'none';
@@ -57,10 +57,10 @@ export function dataOn(disks: readonly FoundDisk[]): 'all' | 'some' | 'none' {
 }
 
 /** No store can start without PD, so if PD has lost a majority of its disks, they are rebuilt from the stores' data. */
-export function withPd(disks: readonly FoundDisk[]): FoundDisk[] {
+export function withRecoveredPd(disks: readonly FoundDisk[]): FoundDisk[] {
   const stores = imagesOf(disks).flatMap(([node, image]) => (isStore(node) ? [image] : []));
   const members = disks.filter(({ node }) => isPdNode(node));
-  const gone = lostAmong(members).length;
+  const gone = lostDisksOf(members).length;
   const left = members.filter(({ state }) => state !== 'destroyed').length - gone;
   const isLost = gone > 0 && left * 2 <= members.length;
   return disks.map((disk) =>
@@ -71,7 +71,7 @@ export function withPd(disks: readonly FoundDisk[]): FoundDisk[] {
 }
 
 /** Whether these stores form a majority of every Region that appears on any disk. */
-function haveMajorities(images: Images, stores: readonly NodeId[]): boolean {
+function haveMajorities(images: DiskImages, stores: readonly NodeId[]): boolean {
   return regionsOn(images).every(({ peers }) => {
     const voters = peers.filter(({ role }) => role !== 'Learner');
     const left = voters.filter(({ storeId }) => stores.includes(storeNode(storeId)));
@@ -80,7 +80,7 @@ function haveMajorities(images: Images, stores: readonly NodeId[]): boolean {
 }
 
 /** The newest version of each Region. Stores that fell behind or were removed from a Region have older versions. */
-function regionsOn(images: Images): Region[] {
+function regionsOn(images: DiskImages): Region[] {
   const newest = new Map<number, Region>();
   const note = (region: Region): void => {
     if (!Array.isArray((region as Partial<Region> | null)?.peers)) return;
@@ -102,10 +102,10 @@ function regionsOn(images: Images): Region[] {
  * the history is more likely to be wrong: two readable disks contradict it, or the only one does, or it was not replayed
  * from the beginning (`isFullReplay`).
  */
-export async function mendDisks(
+export async function repairDisks(
   found: readonly FoundDisk[],
-  history: Images,
-  whole: boolean,
+  history: DiskImages,
+  isFullReplay: boolean,
 ): Promise<NodeId[]> {
   const right = new Map(history);
   const isRight = ({ node, image }: FoundDisk) => isSameImage(image ?? {}, right.get(node) ?? {});
@@ -114,7 +114,7 @@ export async function mendDisks(
   const agrees = found.some(
     (disk) => isStore(disk.node) && disk.state === 'whole' && isRight(disk),
   );
-  if (contradicts !== undefined && (!whole || others.length > 0 || !agrees))
+  if (contradicts !== undefined && (!isFullReplay || others.length > 0 || !agrees))
     throw new DisksDiffer(`The disk of ${contradicts.node} does not match its history.`);
   for (const { node, name, state } of wrong) {
     if (state === 'lost') await deleteDatabase(name);

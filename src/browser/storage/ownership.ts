@@ -32,12 +32,15 @@ export interface OwnershipOptions {
   readonly onLost: () => void;
 }
 
-const following = (row: Row): Row => ({ ...row, turn: row.turn + 1 });
+const nextRow = (row: Row): Row => ({ ...row, turn: row.turn + 1 });
 const isSame = (a: Row | undefined, b: Row | undefined): boolean =>
   a?.owner === b?.owner && a?.turn === b?.turn;
 
 /** Resolves with a function that releases `name`, or with null if another tab owns it. Rejects if nothing can be stored. */
-export async function own(name: string, options: OwnershipOptions): Promise<(() => void) | null> {
+export async function acquireOwnership(
+  name: string,
+  options: OwnershipOptions,
+): Promise<(() => void) | null> {
   const rows = await openDatabase(OWNERS, 1, {
     upgrade: (fresh) => void fresh.createObjectStore('rows'),
     blocking: (): void => rows.close(),
@@ -72,10 +75,10 @@ class Ownership {
       await Promise.race([deleteDB(tokenName(before)), aborted(signal)]);
       if (signal.aborted || !isFree(await this.#read())) return false;
     }
-    this.#tokens.push(openToken(this.#row), openToken(following(this.#row)));
+    this.#tokens.push(openToken(this.#row), openToken(nextRow(this.#row)));
     await Promise.all(this.#tokens);
     if (!(await this.#replace(isFree, this.#row))) return false;
-    if (before !== undefined) deleteToken(following(before));
+    if (before !== undefined) deleteToken(nextRow(before));
     return true;
   }
 
@@ -98,9 +101,9 @@ class Ownership {
   }
 
   async #renew(): Promise<boolean> {
-    const next = following(this.#row);
+    const next = nextRow(this.#row);
     await this.#tokens[1];
-    this.#tokens.push(openToken(following(next)));
+    this.#tokens.push(openToken(nextRow(next)));
     if (!(await this.#replace((row) => isSame(row, this.#row), next))) return false;
     this.#row = next;
     (await this.#tokens.shift())?.discard();

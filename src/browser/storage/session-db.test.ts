@@ -3,11 +3,11 @@ import { openDB } from 'idb';
 import { expect, test } from 'vitest';
 import type { Command } from '../../sim/command.ts';
 import { RECORDING_FORMAT, type TimedCommand } from '../../sim/recording.ts';
-import { deleteSession, SessionDb, sessionName, type Head } from './session-db.ts';
+import { deleteSession, SessionDb, sessionName, type RecordingHeader } from './session-db.ts';
 
 let clusters = 0;
 const freshCluster = () => `test${clusters++}`;
-const head: Head = {
+const head: RecordingHeader = {
   build: 'b1',
   recording: {
     format: RECORDING_FORMAT,

@@ -4,36 +4,36 @@
 
 import { unwrap, type IDBPDatabase } from 'idb';
 import { must } from '../../base/assert.ts';
-import type { InputKey } from '../../sim/key.ts';
+import type { InputKey } from '../../sim/input-key.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import { FIRST_EDITION } from '../../tikv/editions.ts';
 import { isInputKey } from './idb-disk.ts';
 import { deleteDatabase } from '../protocol/database-requests.ts';
-import { DamagedData, openWithFormat } from '../protocol/stored.ts';
+import { DamagedData, openWithFormat } from '../protocol/open-database.ts';
 import { isRecord } from '../../base/plain.ts';
 
 /** The start of a recording. `build` is the version of Loom that started it, but any version may continue it. */
-export interface Head {
+export interface RecordingHeader {
   readonly recording: Omit<Recording, 'commands' | 'end'>;
   readonly build: string;
 }
 
 /** How far the simulation has run: all inputs up to `after`, and virtual time up to `at`. */
-export interface Clock {
+export interface StoredClock {
   readonly at: number;
   readonly after: InputKey | null;
 }
 
 export interface StoredSession {
-  readonly head: Head;
+  readonly head: RecordingHeader;
   readonly commands: readonly TimedCommand[];
-  readonly clock: Clock;
+  readonly clock: StoredClock;
 }
 
 export const sessionName = (cluster: string): string => `loom/${cluster}/session`;
 
 const STORES = ['heads', 'commands', 'clocks'] as const;
-const BEGINNING: Clock = { at: 0, after: null };
+const BEGINNING: StoredClock = { at: 0, after: null };
 const relaxed = { durability: 'relaxed' } as const;
 
 export class SessionDb {
@@ -54,9 +54,9 @@ export class SessionDb {
   /** Atomically starts a generation with these commands. */
   async begin(
     generation: number,
-    head: Head,
+    head: RecordingHeader,
     commands: readonly TimedCommand[] = [],
-    clock: Clock = BEGINNING,
+    clock: StoredClock = BEGINNING,
   ): Promise<void> {
     const transaction = this.#database.transaction(STORES, 'readwrite', relaxed);
     unwrap(transaction.objectStore('heads')).put(head, generation);
@@ -79,7 +79,7 @@ export class SessionDb {
       throw new DamagedData(this.name, `It cannot be read back (${String(error)}).`);
     });
     if (head === undefined) return null;
-    if (!isHead(head))
+    if (!isHeader(head))
       throw this.#damage('heads', generation, 'The beginning of the recording cannot be read.');
     if (!isClock(clock)) throw this.#damage('clocks', generation, 'The clock cannot be read.');
     for (const [n, key] of keys.entries()) {
@@ -100,14 +100,14 @@ export class SessionDb {
   }
 
   /** Returns the readable headers, by generation. */
-  async heads(): Promise<ReadonlyMap<number, Head>> {
+  async heads(): Promise<ReadonlyMap<number, RecordingHeader>> {
     const transaction = this.#database.transaction('heads', 'readonly');
     const [keys, rows] = await Promise.all([
       transaction.store.getAllKeys(),
       transaction.store.getAll() as Promise<unknown[]>,
     ]);
     const pairs = keys.map((key, i) => [Number(key), rows[i]] as const);
-    return new Map(pairs.filter((pair): pair is [number, Head] => isHead(pair[1])));
+    return new Map(pairs.filter((pair): pair is [number, RecordingHeader] => isHeader(pair[1])));
   }
 
   /** Replaces the commands from `index` on with these, and moves the clock to the last of them. */
@@ -122,13 +122,13 @@ export class SessionDb {
     const rows = unwrap(transaction.objectStore('commands'));
     rows.delete(commandsOf(generation, index));
     for (const [i, timed] of commands.entries()) rows.put(timed, [generation, index + i]);
-    const clock: Clock = { at: last.at, after: last.after };
+    const clock: StoredClock = { at: last.at, after: last.after };
     unwrap(transaction.objectStore('clocks')).put(clock, generation);
     transaction.commit();
     await transaction.done;
   }
 
-  async clock(generation: number, clock: Clock): Promise<void> {
+  async clock(generation: number, clock: StoredClock): Promise<void> {
     const transaction = this.#database.transaction('clocks', 'readwrite', relaxed);
     unwrap(transaction.store).put({ at: clock.at, after: clock.after }, generation);
     transaction.commit();
@@ -162,7 +162,7 @@ const commandsOf = (generation: number, from = 0): IDBKeyRange =>
 
 // The lab validates the recording's content, as for any recording. These checks only reject garbage.
 
-function isHead(value: unknown): value is Head {
+function isHeader(value: unknown): value is RecordingHeader {
   if (!isRecord(value) || typeof value['build'] !== 'string') return false;
   const recording = value['recording'];
   return (
@@ -170,7 +170,7 @@ function isHead(value: unknown): value is Head {
   );
 }
 
-function isClock(value: unknown): value is Clock {
+function isClock(value: unknown): value is StoredClock {
   return isRecord(value) && isInstant(value['at'], value['after']);
 }
 

@@ -1,7 +1,7 @@
 // Measures, dumps and deletes Loom's databases, whatever they contain. Nothing here trusts what it reads.
 
 import { deleteDatabase, listDatabases, openDatabase } from '../protocol/database-requests.ts';
-import { reasonOf } from '../protocol/stored.ts';
+import { reasonOf } from '../protocol/open-database.ts';
 
 /** The databases whose names begin with one of these prefixes, in the order of their names. */
 export async function databasesUnder(...prefixes: readonly string[]): Promise<string[]> {

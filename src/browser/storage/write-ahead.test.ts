@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { TimedCommand } from '../../sim/recording.ts';
-import type { Clock } from './session-db.ts';
+import type { StoredClock } from './session-db.ts';
 import { WriteAhead } from './write-ahead.ts';
 
 /** A session database that can be told to refuse. */
 function fakeSession() {
   const commands: TimedCommand[] = [];
-  const clocks: Clock[] = [];
+  const clocks: StoredClock[] = [];
   let full = false;
   const refuse = () => Promise.reject(new DOMException('full', 'QuotaExceededError'));
   return {
@@ -18,7 +18,7 @@ function fakeSession() {
       for (const [i, timed] of list.entries()) commands[index + i] = timed;
       return Promise.resolve();
     },
-    clock(_generation: number, clock: Clock) {
+    clock(_generation: number, clock: StoredClock) {
       if (full) return refuse();
       clocks.push(clock);
       return Promise.resolve();

@@ -3,8 +3,8 @@
 // and the missing commands are stored with the next one. (determinism.md#write-ahead)
 
 import type { TimedCommand } from '../../sim/recording.ts';
-import type { Clock, SessionDb } from './session-db.ts';
-import { reasonOf } from '../protocol/stored.ts';
+import type { StoredClock, SessionDb } from './session-db.ts';
+import { reasonOf } from '../protocol/open-database.ts';
 
 const CLOCK_EVERY_MS = 1000;
 
@@ -26,7 +26,7 @@ export class WriteAhead {
   /** Commands that could not be stored yet, from number `#stored` on. */
   #missing: TimedCommand[] = [];
   #clockWallMs: number | null = null;
-  #clock: Clock | null = null;
+  #clock: StoredClock | null = null;
 
   constructor(options: WriteAheadOptions) {
     this.#options = options;
@@ -52,7 +52,7 @@ export class WriteAhead {
   }
 
   /** Stores the clock that `stand` returns: once per wall second, or immediately if `now` is set. */
-  clock(stand: () => Clock | null, wallMs: number, now = false): void {
+  clock(stand: () => StoredClock | null, wallMs: number, now = false): void {
     const early = this.#clockWallMs !== null && wallMs - this.#clockWallMs < CLOCK_EVERY_MS;
     if (early && !now) return;
     const clock = stand();

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { Lab } from '../../lab/lab.ts';
+import { ClusterLab } from '../../lab/lab.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import { Judging } from './judging.ts';
-import { pumpMax, pumpStretch, type Pumped } from './advance-frame.ts';
+import { pumpMax, pumpStep, type FrameContext } from './advance-frame.ts';
 import { Activity } from './activity.ts';
 
 const cluster = { stores: 3, clients: 1, settings: {} };
 
-async function setUp(seed: number): Promise<Pumped> {
+async function setUp(seed: number): Promise<FrameContext> {
   const underWay = new Activity();
   const conductor = await Conductor.start({
     seed,
@@ -32,7 +32,7 @@ async function setUp(seed: number): Promise<Pumped> {
 test('a frame moves time exactly as far as it shows', async () => {
   const pumped = await setUp(1);
   for (let i = 1; i <= 50; i++) {
-    await pumpStretch(pumped, { by: 4167, idleBy: 4167 });
+    await pumpStep(pumped, { by: 4167, idleBy: 4167 });
     expect(pumped.conductor.now).toBe(4167 * i);
   }
 });
@@ -43,7 +43,7 @@ test('auto pace hurries while nothing is under way, and stops at the instant whe
   for (let i = 0; i < 400; i++) {
     const before = hurried.conductor.now;
     const quiet = !hurried.underWay.at(before + 4000);
-    await pumpStretch(hurried, { by: 4000, idleBy: 40_000 });
+    await pumpStep(hurried, { by: 4000, idleBy: 40_000 });
     const moved = hurried.conductor.now - before;
     steps.push(moved);
     expect(moved).toBeGreaterThanOrEqual(4000);
@@ -72,8 +72,8 @@ test('as fast as it goes runs until its time is over, and is the same journal', 
 test.each(["leader('r1') != null", 'now > 1234'])(
   'what time is moved towards stops it directly after the input that meets it, at any pace: %s',
   async (condition) => {
-    const reachedBy = async (pump: (pumped: Pumped) => Promise<boolean>) => {
-      const lab = new Lab({ loom: 'test', build: '' });
+    const reachedBy = async (pump: (pumped: FrameContext) => Promise<boolean>) => {
+      const lab = new ClusterLab({ loom: 'test', build: '' });
       const underWay = new Activity();
       const conductor = await Conductor.start({
         seed: 3,
@@ -99,15 +99,13 @@ test.each(["leader('r1') != null", 'now > 1234'])(
       return [answer.met ? null : answer.why, conductor.now, conductor.hash()];
     };
     let wall = 0;
-    const atOnce = new Lab({ loom: 'test', build: '' });
+    const atOnce = new ClusterLab({ loom: 'test', build: '' });
     const onRecords = (records: readonly JournalRecord[]) => atOnce.take(records);
     atOnce.attach(await Conductor.start({ seed: 3, cluster, hosts: memoryHosts(), onRecords }));
     const { at } = await atOnce.until(condition, { within: '10s' });
     const expected = [null, Math.round(at * 1000), atOnce.hash()];
-    expect(await reachedBy((of) => pumpStretch(of, { by: 4167, idleBy: 4167 }))).toEqual(expected);
-    expect(await reachedBy((of) => pumpStretch(of, { by: 4167, idleBy: 41_670 }))).toEqual(
-      expected,
-    );
+    expect(await reachedBy((of) => pumpStep(of, { by: 4167, idleBy: 4167 }))).toEqual(expected);
+    expect(await reachedBy((of) => pumpStep(of, { by: 4167, idleBy: 41_670 }))).toEqual(expected);
     expect(await reachedBy((of) => pumpMax(of, () => (wall += 1)))).toEqual(expected);
   },
 );

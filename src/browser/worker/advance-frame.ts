@@ -6,11 +6,11 @@ import type { Goal } from '../../lab/conditions/goal.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { Judging } from './judging.ts';
-import type { Stretch } from '../protocol/pace.ts';
+import type { FrameStep } from '../protocol/pace.ts';
 import type { Playback } from './playback.ts';
 import type { Activity } from './activity.ts';
 
-export interface Pumped {
+export interface FrameContext {
   readonly conductor: Conductor;
   /** The recording that is being played back, if any. */
   readonly playback: Playback | null;
@@ -24,10 +24,10 @@ export interface Pumped {
 type End = 'went' | 'there' | 'promise-broken';
 
 /** Advances time by one frame's step. Returns true if a playback or wait has ended. */
-export async function pumpStretch(pumped: Pumped, { by, idleBy }: Stretch): Promise<boolean> {
-  const { conductor, playback, underWay, judging, goal } = pumped;
+export async function pumpStep(context: FrameContext, { by, idleBy }: FrameStep): Promise<boolean> {
+  const { conductor, playback, underWay, judging, goal } = context;
   const start = conductor.now;
-  const end = await advance(pumped, start + by);
+  const end = await advance(context, start + by);
   if (end !== 'went') return end === 'there';
   const limit = goal?.limit ?? Infinity;
   const far = Math.min(start + idleBy, (playback?.nextAt() ?? Infinity) - 1, limit);
@@ -45,15 +45,15 @@ const FIRST_CHUNK: Micros = 20_000;
  * Advances time for about as long as a frame lasts, or not at all if nothing will happen without a command. True if a
  * playback or wait has ended.
  */
-export async function pumpMax(pumped: Pumped, wallMs: () => number): Promise<boolean> {
-  const { conductor, playback, goal } = pumped;
+export async function pumpMax(context: FrameContext, wallMs: () => number): Promise<boolean> {
+  const { conductor, playback, goal } = context;
   const end = wallMs() + BUDGET_MS;
   let chunk = FIRST_CHUNK;
   const hasEnd = playback !== null || goal !== null;
   while (wallMs() < end) {
     if (!hasEnd && conductor.nextAt() === null) return false;
     const began = wallMs();
-    const ended = await advance(pumped, conductor.now + chunk);
+    const ended = await advance(context, conductor.now + chunk);
     if (ended !== 'went') return ended === 'there';
     if (wallMs() - began < BUDGET_MS / 4) chunk *= 2;
   }
@@ -63,8 +63,8 @@ export async function pumpMax(pumped: Pumped, wallMs: () => number): Promise<boo
 /** A playback contains commands, so it is checked for violations after each interval of this length. */
 const WATCHED_CHUNK: Micros = 1000;
 
-async function advance(pumped: Pumped, to: Micros): Promise<End> {
-  const { conductor, playback, judging, goal } = pumped;
+async function advance(context: FrameContext, to: Micros): Promise<End> {
+  const { conductor, playback, judging, goal } = context;
   const known = judging.violations.length;
   const broken = () => judging.violations.length > known;
   if (goal !== null) {

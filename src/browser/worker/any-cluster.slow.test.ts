@@ -4,21 +4,24 @@
 
 import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
-import { below, newRng, pick, type Rng, luck } from '../../base/rng.ts';
+import { below, newRng, pick, type Rng, chance } from '../../base/rng.ts';
 import { clonePlain } from '../../base/plain.ts';
-import type { Lab } from '../../lab/lab.ts';
+import type { ClusterLab } from '../../lab/lab.ts';
 import { readLink } from '../../lab/recording/moment-link.ts';
 import { readRecording, clusterProblem } from '../../lab/recording/recording-format.ts';
-import type { Argument } from '../../lab/syntax/argument-words.ts';
+import type { ArgumentName } from '../../lab/syntax/argument-words.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { replay } from '../../sim/replay.ts';
 import { labOf } from '../../testing/harness/drivers/lab-of.ts';
-import { standingFaults } from '../../sim/standing-faults.ts';
-import { roomOf, skippingRoom } from '../../testing/harness/fakes/room-of.ts';
-import type { ClusterEntry, Home } from '../storage/cluster-list.ts';
+import { activeFaultCommands } from '../../sim/active-faults.ts';
+import {
+  testRunningCluster,
+  replaySkippingCluster,
+} from '../../testing/harness/fakes/test-running-cluster.ts';
+import type { ClusterEntry, StoredCluster } from '../storage/cluster-list.ts';
 import type { RunningCluster } from './running-cluster.ts';
 import { startFromRecording } from './live-cluster.ts';
 import { SessionDb } from '../storage/session-db.ts';
@@ -26,10 +29,10 @@ import { deleteUnder } from '../storage/stored-rows.ts';
 import { nextStore } from '../../sim/commands/nodes.ts';
 import { SETTINGS, type Setting, type SettingName } from '../../tikv/config.ts';
 import type { World } from '../../projections/state/world.ts';
-import { completionsOf, wantsAt } from '../../lab/console/completions.ts';
+import { completionsOf, expectedAt } from '../../lab/console/completions.ts';
 import { readLine } from '../../lab/console/console.ts';
-import type { Names } from '../../lab/syntax/line-args.ts';
-import type { Want } from '../../lab/syntax/line-wants.ts';
+import type { ConsoleNames } from '../../lab/syntax/line-args.ts';
+import type { ArgSlot } from '../../lab/syntax/argument-slot.ts';
 import { sampled } from '../../testing/harness/whole-matrix.ts';
 
 // Generates console lines of every kind, word by word from the completions, so a new word, option or setting is covered
@@ -110,14 +113,14 @@ const LONG_LIST = 70;
 const BACK = { down: 'restart', paused: 'resume' } as const;
 
 /** Generates a line for the cluster's current state. Most such lines are accepted. */
-function anyLine(rng: Rng, world: World, names: Names): string {
+function anyLine(rng: Rng, world: World, names: ConsoleNames): string {
   const stopped = Object.values(world.nodes).find(({ status }) => status in BACK);
   if (stopped !== undefined && below(rng, 6) === 0)
     return `${BACK[stopped.status as keyof typeof BACK]} ${stopped.id}`;
   let line = 'c2' in world.nodes && below(rng, 4) === 0 ? 'c2: ' : '';
   for (let word = 0; word < LONG_LIST; word++) {
     if (word > 0 && readLine(line, names).ok && below(rng, 3) === 0) break;
-    const wants = wantsAt(line, world);
+    const wants = expectedAt(line, world);
     if (wants.length === 0) break;
     line += `${wordFor(pick(rng, wants), rng, { world, line })} `;
   }
@@ -130,7 +133,7 @@ interface Place {
 }
 
 /** Picks a word that completion offers, or else a boundary value or one just past it. */
-function wordFor(want: Want, rng: Rng, place: Place): string {
+function wordFor(want: ArgSlot, rng: Rng, place: Place): string {
   const offered = (isSides(want) ? [] : completionsOf(want, place.world, place.line))
     .map(({ text }) => text)
     .filter((text) => !LEFT_OUT.includes(text));
@@ -140,9 +143,9 @@ function wordFor(want: Want, rng: Rng, place: Place): string {
 }
 
 /** Whether the argument divides all nodes into two sides, rather than naming one node. */
-const isSides = (want: Want): boolean => want.type === 'node' && want.many === true;
+const isSides = (want: ArgSlot): boolean => want.type === 'node' && want.many === true;
 
-function otherWords(want: Want, rng: Rng, { world, line }: Place): readonly string[] {
+function otherWords(want: ArgSlot, rng: Rng, { world, line }: Place): readonly string[] {
   const nodes = Object.keys(world.nodes);
   switch (want.type) {
     case 'words':
@@ -179,7 +182,7 @@ function otherWords(want: Want, rng: Rng, { world, line }: Place): readonly stri
   }
 }
 
-function freeWords(what: Argument, rng: Rng): readonly string[] {
+function freeWords(what: ArgumentName, rng: Rng): readonly string[] {
   if (what === 'role') return [many(rng, (i) => `l${i}=v${below(rng, 3)}`, ' ')];
   if (what === 'labels') return [many(rng, (i) => `l${i}`, ',')];
   if (what === 'rate') return ['0/s', '1/s', '20/s', '200/s', '201/s'];
@@ -214,7 +217,7 @@ function boundsOf(name: SettingName): readonly (number | boolean)[] {
 function anyCluster(rng: Rng): ClusterConfig {
   const cluster = { stores: 1 + below(rng, 7), clients: 1 + below(rng, 4) };
   const settings: Record<string, number | boolean> = {};
-  while (luck(rng, 600_000)) {
+  while (chance(rng, 600_000)) {
     const name = pick(rng, Object.keys(SETTINGS) as SettingName[]);
     const wanted = { ...settings, [name]: pick(rng, boundsOf(name)) };
     if (clusterProblem({ ...cluster, settings: wanted }) === null) Object.assign(settings, wanted);
@@ -231,7 +234,7 @@ const LONGEST_MS = 600_000;
 const counts = { lines: 0, taken: 0, variants: 0, links: 0 };
 
 /** Runs random console lines, and also commands with one value changed, as a program might issue them. */
-async function ask(lab: Lab, rng: Rng): Promise<void> {
+async function ask(lab: ClusterLab, rng: Rng): Promise<void> {
   for (let i = 0; i < LINES; i++) {
     const line = anyLine(rng, lab.world, lab.names());
     const answer = await lab.run(line);
@@ -290,20 +293,20 @@ async function expectReopens(recording: Recording, id: string): Promise<void> {
     clients: cluster.clients,
     settings: cluster.settings,
   };
-  const home: Home = { entry, session: await SessionDb.open(id) };
-  const first = roomOf().room;
+  const home: StoredCluster = { entry, session: await SessionDb.open(id) };
+  const first = testRunningCluster().room;
   await first.run((around) => startFromRecording(home, recording, around));
   await expectRuns(first, commands.length);
   await first.end();
 
-  const reloaded = roomOf().room;
+  const reloaded = testRunningCluster().room;
   const never = () => expect.fail('its history goes on');
   await reloaded.reopen(entry, home, { prepare: never, flip: never });
   await expectRuns(reloaded, commands.length + 1);
   await reloaded.end();
 
-  const updated = skippingRoom().room;
-  const next: Home = { ...home, entry: { ...entry, generation: 2 } };
+  const updated = replaySkippingCluster().room;
+  const next: StoredCluster = { ...home, entry: { ...entry, generation: 2 } };
   await updated.reopen(entry, home, {
     prepare: () => Promise.resolve(next),
     flip: () => Promise.resolve(),
@@ -311,7 +314,7 @@ async function expectReopens(recording: Recording, id: string): Promise<void> {
   const destroyed = Object.values(updated.running?.lab.world.nodes ?? {}).filter(
     ({ status }) => status === 'destroyed',
   );
-  await expectRuns(updated, destroyed.length + (await standingFaults(recording)).length);
+  await expectRuns(updated, destroyed.length + (await activeFaultCommands(recording)).length);
   await updated.end();
   home.session.close();
   await deleteUnder(`loom/${id}/`);

@@ -7,9 +7,9 @@ import {
   FIRST_TRAFFIC,
   TRAFFIC_CLUSTER,
 } from '../../projections/topics/traffic/traffic-cluster.ts';
-import type { ClusterPlan, TrafficWish } from '../protocol/session-types.ts';
+import type { ClusterPlan, TrafficRequest } from '../protocol/session-types.ts';
 import type { ClusterEntry } from '../storage/cluster-list.ts';
-import type { Claim } from '../storage/locks.ts';
+import type { LockClaim } from '../storage/locks.ts';
 import type { RunningCluster } from './running-cluster.ts';
 
 /** The seed to use if the URL gives none. It is fixed, so that all students who open the URL see the same cluster. */
@@ -25,9 +25,9 @@ type TrafficChoice =
  * and is null if the page runs without storage.
  */
 export async function chooseTraffic(
-  { seed, last }: TrafficWish,
+  { seed, last }: TrafficRequest,
   entries: readonly ClusterEntry[],
-  claim: ((entry: ClusterEntry) => Promise<Claim>) | null,
+  claim: ((entry: ClusterEntry) => Promise<LockClaim>) | null,
 ): Promise<TrafficChoice> {
   const fitting = entries
     .filter((entry) => entry.isTraffic && (seed === null || entry.seed === seed))
@@ -48,7 +48,7 @@ export async function chooseTraffic(
  * Restarts the traffic after a page reload, which the simulation treats as a power cut that stops every client. Traffic
  * that the user had stopped is not restarted.
  */
-export async function sendAgain(
+export async function restartTraffic(
   { running, outbox, left }: RunningCluster,
   { id, isTraffic }: ClusterEntry,
 ): Promise<void> {

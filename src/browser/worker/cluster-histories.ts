@@ -10,10 +10,15 @@
 // finishes the move.
 
 import { must } from '../../base/assert.ts';
-import { partingOf, type Destination } from '../../lab/histories/destination.ts';
-import { Histories, shortLine, type Draft, type Switched } from '../../lab/histories/histories.ts';
-import type { WithShelf } from '../../lab/histories/shelf.ts';
-import type { LabCore } from '../../lab/lab-core.ts';
+import { divergenceTime, type Destination } from '../../lab/histories/destination.ts';
+import {
+  Histories,
+  shortLine,
+  type HistoryDraft,
+  type Switched,
+} from '../../lab/histories/histories.ts';
+import type { WithStorage } from '../../lab/histories/history-storage.ts';
+import type { LabCore } from '../../lab/core/lab-core.ts';
 import { writeLink, type LinkMade } from '../../lab/recording/moment-link.ts';
 import { refuse, writeRecording, type Read } from '../../lab/recording/recording-format.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
@@ -23,45 +28,51 @@ import { clock } from '../../projections/state/format.ts';
 import { rebase } from '../../sim/rebase.ts';
 import type { Cut } from '../../sim/replay.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import { RECORDS_KEPT, type Act, type Acted, type Rerun } from '../protocol/session-types.ts';
-import { DamagedData, isQuotaExceeded } from '../protocol/stored.ts';
-import { nextOf, type ClusterEntry } from '../storage/cluster-list.ts';
+import { RECORDS_KEPT, type Act, type Acted, type RerunKind } from '../protocol/session-types.ts';
+import { DamagedData, isQuotaExceeded } from '../protocol/open-database.ts';
+import { nextGeneration, type ClusterEntry } from '../storage/cluster-list.ts';
 import { disksByName } from '../storage/fill-disks.ts';
 import type { SessionDb } from '../storage/session-db.ts';
 import { dropGeneration } from './generations.ts';
-import { reassignGeneration } from './kept-histories.ts';
+import { reassignGeneration } from './saved-histories.ts';
 import {
   type LiveCluster,
-  type Surroundings,
-  goOnStored,
+  type ClusterEnv,
+  resumeStored,
   inMemory,
-  storeAndGoOn,
-  whole,
+  storeAndResume,
+  finishStartup,
 } from './live-cluster.ts';
 import { overwriteGeneration, planReuse } from './reuse-generation.ts';
-import { type Rehearser, prepare, QUIET_MS, rehearse, type Rehearsal } from './rehearsal.ts';
-import { noRoom, replayRefusal } from './switch-refusals.ts';
-import { type Running, replaceLive } from './running.ts';
+import {
+  type ReplayContext,
+  prepare,
+  QUIET_MS,
+  replayInBackground,
+  type BackgroundReplay,
+} from './background-replay.ts';
+import { storageFullRefusal, replayRefusal } from './switch-refusals.ts';
+import { type ActiveCluster, replaceLive } from './active-cluster.ts';
 import type { EngineState } from '../protocol/protocol.ts';
-import type { Outbox } from './outbox.ts';
+import type { RecordOutbox } from './outbox.ts';
 import { advisingWithin } from '../../projections/topics/wording/advice.ts';
 
 /** The `RunningCluster`, which loads this file and so cannot be imported here. */
-interface Cluster extends Rehearser {
-  readonly running: Running | null;
+interface Cluster extends ReplayContext {
+  readonly running: ActiveCluster | null;
   readonly edition: number;
   readonly state: EngineState;
-  readonly outbox: Outbox;
+  readonly outbox: RecordOutbox;
   set(change: Partial<EngineState>): void;
-  told(): Promise<unknown> | null;
-  progress(quietMs: number): (done: Micros, of: Micros, whose?: Rerun) => Promise<void>;
-  enter(rehearsal: Rehearsal, live: LiveCluster): Running;
-  stop(running: Running): Promise<void>;
+  sent(): Promise<unknown> | null;
+  progress(quietMs: number): (done: Micros, of: Micros, whose?: RerunKind) => Promise<void>;
+  enter(replay: BackgroundReplay, live: LiveCluster): ActiveCluster;
+  stop(running: ActiveCluster): Promise<void>;
 }
 
 /** Where the open cluster keeps its histories and disks. */
-interface Keeping {
-  readonly shelf: WithShelf;
+interface HistoryStorage {
+  readonly shelf: WithStorage;
   entry(): ClusterEntry;
   /** Null if nothing is stored. */
   session(): SessionDb | null;
@@ -69,21 +80,21 @@ interface Keeping {
   keep(entry: ClusterEntry): Promise<void>;
 }
 
-type Rehearsed = Draft & { readonly lab: LabCore };
+type ReplayedDraft = HistoryDraft & { readonly lab: LabCore };
 
 /** These commands run after the new history is shown, so that the page can follow them and the user can cancel them. */
 const MOVES_TIME: ReadonlySet<string> = new Set(['wait', 'until', 'settle', 'step']);
 
-export class ClusterHistories extends Histories<Rehearsed> {
+export class ClusterHistories extends Histories<ReplayedDraft> {
   readonly #cluster: Cluster;
-  readonly #moves: Moves;
+  readonly #moves: HistoryMover;
 
-  constructor(cluster: Cluster, keeping: Keeping) {
-    const moves = new Moves(cluster, keeping);
+  constructor(cluster: Cluster, storage: HistoryStorage) {
+    const moves = new HistoryMover(cluster, storage);
     super({
-      shelf: keeping.shelf,
+      shelf: storage.shelf,
       generations: () => {
-        const { generation, last } = moves.entering ?? keeping.entry();
+        const { generation, last } = moves.entering ?? storage.entry();
         return { live: generation, next: last + 1 };
       },
       conductor: () => must(cluster.running, 'a running cluster').lab.conductor,
@@ -120,10 +131,10 @@ export class ClusterHistories extends Histories<Rehearsed> {
     const fenced = this.#moves.fenceProblem(conductor.now, before);
     conductor.goLive(this.#cluster.edition);
     const answer = await advisingWithin(act.allowance, () => answerOf(lab, act));
-    const given = conductor.commands.slice(before).at(-1)?.command;
-    if (answer !== null && (!answer.ok || given === undefined)) return { answer, switched: null };
+    const issued = conductor.commands.slice(before).at(-1)?.command;
+    if (answer !== null && (!answer.ok || issued === undefined)) return { answer, switched: null };
     if (fenced !== null) return refused(fenced);
-    const facts = { from: cut.at, ...(given && { line: shortLine(given) }) };
+    const facts = { from: cut.at, ...(issued && { line: shortLine(issued) }) };
     const switched: Read<Switched> = await this.branch(made.draft, facts);
     return switched.ok ? { answer, switched } : refused(switched);
   }
@@ -151,7 +162,7 @@ export class ClusterHistories extends Histories<Rehearsed> {
 
 async function answerOf(lab: LabCore, act: Act): Promise<RunAnswer | null> {
   if ('command' in act) return lab.give(act.command, { mark: act.mark });
-  const { readLine, runLine } = await import('./later-code.ts');
+  const { readLine, runLine } = await import('./lazy-code.ts');
   const read = typeof act.line === 'string' ? readLine(act.line, lab.names()) : null;
   if (read?.ok && MOVES_TIME.has(read.action.type)) return null;
   // The draft is a copy already, and the histories would give `try` a copy of the present.
@@ -164,7 +175,7 @@ async function answerOf(lab: LabCore, act: Act): Promise<RunAnswer | null> {
 const TRIAL_QUIET_MS = 2000;
 
 /** Moves the cluster from one history to another. */
-class Moves {
+class HistoryMover {
   settling: Promise<void> = Promise.resolve();
   /** While a new history's disks are being written, it already counts as running in its generation. */
   entering: ClusterEntry | null = null;
@@ -172,11 +183,11 @@ class Moves {
   fence: Micros | null = null;
   fenced = 0;
   readonly #cluster: Cluster;
-  readonly #keeping: Keeping;
+  readonly #keeping: HistoryStorage;
 
-  constructor(cluster: Cluster, keeping: Keeping) {
+  constructor(cluster: Cluster, storage: HistoryStorage) {
     this.#cluster = cluster;
-    this.#keeping = keeping;
+    this.#keeping = storage;
   }
 
   /** Returns why a history cannot branch off at this instant after this many commands, or null if it can. */
@@ -198,20 +209,21 @@ class Moves {
       : null;
   }
 
-  async draft(destination: Destination): Promise<Read<{ readonly draft: Rehearsed }>> {
+  async draft(destination: Destination): Promise<Read<{ readonly draft: ReplayedDraft }>> {
     const cluster = this.#cluster;
     const old = must(cluster.running, 'a running cluster');
-    const parting = partingOf(old.lab.conductor.recording(), destination) ?? 0;
+    const divergesAt = divergenceTime(old.lab.conductor.recording(), destination) ?? 0;
     try {
       const whose = destination.isTrial ? 'trial' : 'opened';
       const progress = cluster.progress(destination.isTrial ? TRIAL_QUIET_MS : QUIET_MS);
-      const rehearsal = await rehearse(cluster, old, destination, (done, of) =>
+      const replay = await replayInBackground(cluster, old, destination, (done, of) =>
         progress(done, of, whose),
       );
-      const { conductor, dropped, readers } = rehearsal;
+      const { conductor, dropped, readers } = replay;
       const kept = destination.without ?? conductor.commands.length;
-      const fenced = this.fenceProblem(parting, kept);
-      const enter: Draft['enter'] = async (store) => fenced ?? this.#enter(old, rehearsal, store);
+      const fenced = this.fenceProblem(divergesAt, kept);
+      const enter: HistoryDraft['enter'] = async (store) =>
+        fenced ?? this.#enter(old, replay, store);
       return { ok: true, draft: { conductor, dropped, lab: readers.lab, enter } };
     } catch (error) {
       const refused = replayRefusal(error);
@@ -222,22 +234,26 @@ class Moves {
     }
   }
 
-  #enter<T>(old: Running, rehearsal: Rehearsal, store: () => Promise<Read<T>>): Promise<Read<T>> {
+  #enter<T>(
+    old: ActiveCluster,
+    replay: BackgroundReplay,
+    store: () => Promise<Read<T>>,
+  ): Promise<Read<T>> {
     const cluster = this.#cluster;
     return old.lab.serve(async () => {
       if (cluster.running !== old)
         return refuse(t('This cluster is no longer open here.'), 'no-cluster');
       // The page keeps the records that both histories share, so it must have them all.
       cluster.outbox.flush(old.lab.conductor.now);
-      await cluster.told();
+      await cluster.sent();
       const stored = await store().catch((error: unknown) => storageRefusal(error, cluster));
       if (!stored.ok) return stored;
       if (cluster.running !== old)
         return refuse(t('This cluster is no longer open here.'), 'no-cluster');
-      const running = cluster.enter(rehearsal, inMemory(rehearsal.conductor));
-      this.entering = nextOf(this.#keeping.entry());
+      const running = cluster.enter(replay, inMemory(replay.conductor));
+      this.entering = nextGeneration(this.#keeping.entry());
       this.settling = running.lab
-        .serve(() => this.#settle(old, running, rehearsal))
+        .serve(() => this.#settle(old, running, replay))
         .finally(() => (this.entering = null));
       // The caller of `settled` reports any failure.
       this.settling.catch(() => undefined);
@@ -245,41 +261,48 @@ class Moves {
     });
   }
 
-  async #settle(old: Running, running: Running, rehearsal: Rehearsal): Promise<void> {
+  async #settle(
+    old: ActiveCluster,
+    running: ActiveCluster,
+    replay: BackgroundReplay,
+  ): Promise<void> {
     const cluster = this.#cluster;
     // Send the reply before writing the disks occupies the thread.
     await new Promise((later) => setTimeout(later));
     await cluster.stop(old);
     const entry = this.#keeping.entry();
     const session = this.#keeping.session();
-    if (session === null) return this.#keeping.keep(nextOf(entry));
-    const { conductor, hosts } = rehearsal;
+    if (session === null) return this.#keeping.keep(nextGeneration(entry));
+    const { conductor, hosts } = replay;
     const disks = disksByName({ entry, session }, conductor, hosts.images());
     const reuse = await planReuse(disks);
     if (cluster.running !== running) return;
-    const around = cluster.surroundings(rehearsal.readers);
-    if (reuse === null) return this.#moveToNext(running, session, rehearsal, around);
+    const environment = cluster.surroundings(replay.readers);
+    if (reuse === null) return this.#moveToNext(running, session, replay, environment);
     const { shelf } = this.#keeping;
-    await overwriteGeneration({ entry, session }, reuse, { conductor, shelf }, around);
+    await overwriteGeneration({ entry, session }, reuse, { conductor, shelf }, environment);
     if (cluster.running !== running) return;
-    const { last } = nextOf(entry);
+    const { last } = nextGeneration(entry);
     await reassignGeneration(shelf, last, entry.generation);
     this.entering = null;
     // The unused number is in the new history's key, so it counts as used.
     await this.#keeping.keep({ ...this.#keeping.entry(), last });
-    await this.#goOn(running, await goOnStored({ entry, session }, { conductor, disks }, around));
+    await this.#goOn(
+      running,
+      await resumeStored({ entry, session }, { conductor, disks }, environment),
+    );
   }
 
   async #moveToNext(
-    running: Running,
+    running: ActiveCluster,
     session: SessionDb,
-    rehearsal: Rehearsal,
-    surroundings: Surroundings,
+    replay: BackgroundReplay,
+    environment: ClusterEnv,
   ): Promise<void> {
     const entry = this.#keeping.entry();
-    const home = { entry: nextOf(entry), session };
+    const home = { entry: nextGeneration(entry), session };
     await dropGeneration(home);
-    const live = await whole(storeAndGoOn(home, rehearsal, surroundings), async () => {
+    const live = await finishStartup(storeAndResume(home, replay, environment), async () => {
       if (this.#cluster.running === running) await this.#keeping.keep(home.entry);
     });
     // If the old disks cannot be deleted now, they are deleted when the cluster next starts over.
@@ -288,7 +311,7 @@ class Moves {
   }
 
   /** False if another tab has taken the cluster. That tab finishes the move from the stored commands. */
-  async #goOn(running: Running, live: LiveCluster): Promise<boolean> {
+  async #goOn(running: ActiveCluster, live: LiveCluster): Promise<boolean> {
     const isOurs = this.#cluster.running === running;
     if (isOurs) replaceLive(running, live);
     else await live.stop();
@@ -297,7 +320,7 @@ class Moves {
 }
 
 function storageRefusal(error: unknown, cluster: Cluster): Refused {
-  if (isQuotaExceeded(error)) return noRoom(cluster.state);
+  if (isQuotaExceeded(error)) return storageFullRefusal(cluster.state);
   if (error instanceof DamagedData)
     return refuse(
       paragraph([t('Loom cannot store this cluster’s histories.'), error.what]),

@@ -2,7 +2,7 @@
 // answer.
 
 import { reportIfSlow, WHOLE_STORAGE } from '../protocol/database-requests.ts';
-import { claim, type Claim, type Locks } from '../storage/locks.ts';
+import { claim, type LockClaim, type Locks } from '../storage/locks.ts';
 import type { ClusterEntry } from '../storage/cluster-list.ts';
 
 const lockName = (id: string): string => `loom/${id}`;
@@ -36,7 +36,7 @@ export class ClusterLocks {
     return (id) => names.has(lockName(id));
   }
 
-  claim({ id, starting }: ClusterEntry, onLost?: () => void): Promise<Claim> {
+  claim({ id, starting }: ClusterEntry, onLost?: () => void): Promise<LockClaim> {
     const name = lockName(id);
     // No other tab knows of a new cluster, so a delay can only mean that the browser is slow.
     const signal = starting === true ? new AbortController().signal : undefined;

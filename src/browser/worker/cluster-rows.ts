@@ -1,14 +1,14 @@
 // Lists this browser's clusters for the page, with their sizes and histories.
 
-import type { WithShelf } from '../../lab/histories/shelf.ts';
+import type { WithStorage } from '../../lab/histories/history-storage.ts';
 import type { ClusterRow, Clusters } from '../protocol/session-types.ts';
 import { infoOf, storesWithDisks, type ClusterEntry } from '../storage/cluster-list.ts';
 import { sizeUnder } from '../storage/stored-rows.ts';
-import { rowsOn } from './kept-histories.ts';
+import { savedHistoryRows } from './saved-histories.ts';
 
 interface Listing {
   readonly isStored: boolean;
-  readonly shelf: (id: string) => WithShelf;
+  readonly shelf: (id: string) => WithStorage;
   readonly open: (id: string) => ClusterRow['open'];
 }
 
@@ -18,7 +18,7 @@ export async function listClusters(
 ): ReturnType<Clusters['list']> {
   const clusters: ClusterRow[] = [];
   for (const entry of entries) {
-    const histories = await rowsOn(shelf(entry.id));
+    const histories = await savedHistoryRows(shelf(entry.id));
     clusters.push({
       ...infoOf(entry),
       bytes: isStored ? await sizeUnder(`loom/${entry.id}/`) : null,

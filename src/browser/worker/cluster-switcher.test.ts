@@ -4,7 +4,7 @@ import { openDB } from 'idb';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { runLine } from '../../lab/run-line.ts';
-import { roomOf } from '../../testing/harness/fakes/room-of.ts';
+import { testRunningCluster } from '../../testing/harness/fakes/test-running-cluster.ts';
 import { ClusterSwitcher } from './cluster-switcher.ts';
 import { ClusterList, LIST_NAME } from '../storage/cluster-list.ts';
 import type { Locks } from '../storage/locks.ts';
@@ -29,7 +29,7 @@ function newTab() {
     },
     held: () => Promise.resolve(held),
   };
-  const { room } = roomOf({ locks });
+  const { room } = testRunningCluster({ locks });
   const desk = new ClusterSwitcher(room, locks);
   const asked = {
     link: null,

@@ -4,11 +4,11 @@
 import { must } from '../../base/assert.ts';
 import { listHistories, type History, nothingToUndo } from '../../lab/histories/history.ts';
 import type { Divergence } from '../../lab/recording/divergence.ts';
-import type { Moment } from '../../lab/recording/moment-link.ts';
+import type { LinkedMoment } from '../../lab/recording/moment-link.ts';
 import type { ImportAnswer } from '../../lab/client/page-api.ts';
 import { clusterProblem, refuse, seedProblem } from '../../lab/recording/recording-format.ts';
 import { paragraph, t } from '../../language/translate.ts';
-import { misfitWords } from '../../projections/topics/commands/refusal-words.ts';
+import { mismatchWords } from '../../projections/topics/commands/refusal-words.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { ReplayRefused } from '../../sim/replay.ts';
 import {
@@ -17,17 +17,17 @@ import {
   LIST_NAME,
   entryForRecording,
   newEntry,
-  nextOf,
+  nextGeneration,
   openingOf,
-  openWholeList,
+  openRepairedList,
   recentOutsideTraffic,
   type ClusterEntry,
   type ClusterList,
-  type Home,
+  type StoredCluster,
 } from '../storage/cluster-list.ts';
 import { DatabaseWatch, type Interruption } from '../storage/database-watch.ts';
 import { isAllStored } from '../protocol/storage-advice.ts';
-import { persistently } from './persistently.ts';
+import { retryStorage } from './retry-storage.ts';
 import type { ClusterHistories } from './cluster-histories.ts';
 import {
   describeDeleted,
@@ -42,22 +42,28 @@ import {
   clusterGone,
   lockRefusal,
   newerWords,
-  refusalOf,
+  switchRefusalOf,
 } from './switch-refusals.ts';
 import { cancelMove, finishMove } from './unfinished-move.ts';
 import { clearGeneration, openSession, retireGenerations } from './generations.ts';
-import { memoryShelves, removeKept, shelfName, storedShelf, textOf } from './kept-histories.ts';
+import {
+  memoryHistoryStores,
+  removeSavedHistory,
+  historyDbName,
+  storedHistories,
+  historyText,
+} from './saved-histories.ts';
 import type { RunningCluster } from './running-cluster.ts';
-import { startFromRecording, startNew, whole, type Surroundings } from './live-cluster.ts';
+import { startFromRecording, startNew, finishStartup, type ClusterEnv } from './live-cluster.ts';
 import type { Locks, Release } from '../storage/locks.ts';
 import { ClusterLocks } from './cluster-locks.ts';
 import { isLockedOut, type OpenRequest } from '../protocol/protocol.ts';
 import { sessionName, type SessionDb } from '../storage/session-db.ts';
-import type { ClusterPlan, Clusters, Done, TrafficWish } from '../protocol/session-types.ts';
-import type { Opened } from './start-recording.ts';
+import type { ClusterPlan, Clusters, Done, TrafficRequest } from '../protocol/session-types.ts';
+import type { ImportedRecording } from './start-recording.ts';
 import { dumpUnder } from '../storage/stored-rows.ts';
 import { reportWaiting } from '../protocol/database-requests.ts';
-import { DamagedData, reasonOf } from '../protocol/stored.ts';
+import { DamagedData, reasonOf } from '../protocol/open-database.ts';
 
 const DONE: Done = { ok: true };
 
@@ -65,7 +71,7 @@ const DONE: Done = { ok: true };
  * The resources that this tab holds for its open cluster: the lock that keeps other tabs out, and the session database.
  * They are held even if the cluster's data turns out to be damaged.
  */
-interface Held {
+interface ClusterResources {
   release: Release;
   session: SessionDb | null;
 }
@@ -77,14 +83,14 @@ export class ClusterSwitcher {
   readonly #locks: ClusterLocks;
   /** The list of stored clusters, or null if the page runs in memory only. */
   #list: ClusterList | null = null;
-  #shelf = storedShelf;
+  #shelf = storedHistories;
   /** The cluster that the page has selected, even if it could not be opened. */
   #entry: ClusterEntry | null = null;
   /** The id of the last cluster that was shown outside the Traffic screen. Leaving Traffic returns to it. */
   #ownId: string | null = null;
   /** If there is no storage, this keeps the recording of each cluster that the page has switched away from. */
   readonly #parked = new Map<string, readonly [ClusterEntry, Recording]>();
-  #held: Held | null = null;
+  #held: ClusterResources | null = null;
   #histories: { readonly id: string; readonly of: ClusterHistories } | null = null;
   /** Reopens the cluster that the last call to `#instead` replaced. */
   #back = (): Promise<void> => this.#openRecent();
@@ -107,7 +113,7 @@ export class ClusterSwitcher {
    * Connects to storage and opens the page's first cluster. This is normally the most recently used one, but if the URL
    * links to a `moment` of a recorded run, that run opens instead.
    */
-  async begin(request: OpenRequest, moment: Moment | null): Promise<Done> {
+  async begin(request: OpenRequest, moment: LinkedMoment | null): Promise<Done> {
     const { memory, first, cluster, stopped } = request;
     this.#first = first;
     const reason = memory ?? (await this.#openList());
@@ -151,14 +157,14 @@ export class ClusterSwitcher {
     this.#watch.clear();
     this.#list?.close();
     this.#interruptions.delete('lost');
-    const { list, found } = await openWholeList(own);
+    const { list, found } = await openRepairedList(own);
     this.#list = list;
     await this.#watch.add(LIST_NAME);
     if (found > 0) this.#cluster.notice({ kind: 'clusters-found', count: found });
     return list;
   }
 
-  async #connectSession(held: Held, id: string): Promise<SessionDb> {
+  async #connectSession(held: ClusterResources, id: string): Promise<SessionDb> {
     held.session?.close();
     held.session = await openSession(id);
     await this.#watch.add(sessionName(id));
@@ -214,7 +220,7 @@ export class ClusterSwitcher {
     // Wait for any new history to write its disks. A failure is harmless, because they are written again below.
     await this.histories?.settled().catch(() => undefined);
     try {
-      if (running === null) await persistently(() => this.#connectList(null));
+      if (running === null) await retryStorage(() => this.#connectList(null));
       else {
         const entry = must(this.#entry, 'an open cluster');
         const reconnect = (): Promise<SessionDb> => this.#reconnect(entry);
@@ -252,7 +258,7 @@ export class ClusterSwitcher {
    */
   async refresh(): Promise<void> {
     const id = this.#entry?.id;
-    if (this.#held !== null && id !== undefined) await this.#watch.addIfThere(shelfName(id));
+    if (this.#held !== null && id !== undefined) await this.#watch.addIfThere(historyDbName(id));
     const entries = (await this.#list?.all().catch(() => null)) ?? [];
     const otherClusters = entries.filter((entry) => entry.id !== id).length;
     if (otherClusters !== this.#cluster.state.otherClusters) this.#cluster.set({ otherClusters });
@@ -278,7 +284,8 @@ export class ClusterSwitcher {
   }
 
   #release(): void {
-    for (const name of [sessionName, shelfName]) this.#watch.remove(name(this.#entry?.id ?? ''));
+    for (const name of [sessionName, historyDbName])
+      this.#watch.remove(name(this.#entry?.id ?? ''));
     this.#held?.session?.close();
     this.#held?.release();
     this.#held = null;
@@ -288,7 +295,7 @@ export class ClusterSwitcher {
    * Takes the cluster's lock, and runs `work` with its session database. If another tab has the lock, or a newer
    * version of Loom wrote the data, this reports it through the page's phase instead of throwing.
    */
-  async #hold(entry: ClusterEntry, work: (home: Home) => Promise<void>): Promise<void> {
+  async #hold(entry: ClusterEntry, work: (home: StoredCluster) => Promise<void>): Promise<void> {
     this.#show(entry);
     this.#cluster.set({ phase: { name: 'starting' } });
     const held = await this.#claim(entry);
@@ -309,7 +316,7 @@ export class ClusterSwitcher {
   }
 
   /** Acquires the cluster's lock. If it cannot, this stops the cluster, shows why, and returns null. */
-  async #claim(entry: ClusterEntry): Promise<Held | null> {
+  async #claim(entry: ClusterEntry): Promise<ClusterResources | null> {
     this.#held?.release();
     this.#locks.cancelWait();
     const claimed = await this.#locks.claim(entry, () => this.#yield());
@@ -342,10 +349,10 @@ export class ClusterSwitcher {
   }
 
   async #open(entry: ClusterEntry): Promise<void> {
-    const next = nextOf(entry);
+    const next = nextGeneration(entry);
     try {
       await this.#hold(entry, async (home) => {
-        const anew = {
+        const freshStart = {
           prepare: async () => {
             await retireGenerations(home.session, entry);
             return { ...home, entry: next };
@@ -353,10 +360,10 @@ export class ClusterSwitcher {
           flip: () => this.#flip(home, next),
         };
         const move = { shelf: this.#shelf(entry.id), from: home, generation: next.generation };
-        if (!(await finishMove(this.#cluster, move, anew)))
-          await this.#cluster.reopen(entry, home, anew);
+        if (!(await finishMove(this.#cluster, move, freshStart)))
+          await this.#cluster.reopen(entry, home, freshStart);
         if (entry.isTraffic || entry.resumesTraffic)
-          await (await import('./choose-traffic.ts')).sendAgain(this.#cluster, entry);
+          await (await import('./choose-traffic.ts')).restartTraffic(this.#cluster, entry);
         this.#cluster.left.delete(entry.id);
       });
     } catch (error) {
@@ -369,7 +376,7 @@ export class ClusterSwitcher {
    * Makes `next.generation` the cluster's current generation, and cleans up older ones. A generation is one run of the
    * cluster with its own disks. The new one must already be fully stored.
    */
-  async #flip({ session }: Home, next: ClusterEntry): Promise<void> {
+  async #flip({ session }: StoredCluster, next: ClusterEntry): Promise<void> {
     await this.#keep(next);
     // A failed cleanup is harmless: the old generations keep their databases until the next cleanup.
     await retireGenerations(session, next).catch(() => undefined);
@@ -381,7 +388,7 @@ export class ClusterSwitcher {
     try {
       await this.#beginNew(entry, plan.filled);
     } catch (error) {
-      const refused = refusalOf(error, this.#cluster.state);
+      const refused = switchRefusalOf(error, this.#cluster.state);
       if (refused === null || this.#list === null) throw error;
       await this.#leave();
       this.#inMemory(refused.reason);
@@ -391,8 +398,13 @@ export class ClusterSwitcher {
 
   #beginNew(entry: ClusterEntry, filled?: true): Promise<void> {
     return this.#begin(entry, (home) => {
-      const start = (around: Surroundings) =>
-        startNew(home, freshPlan(entry, this.#cluster.edition), around, openingOf(entry, filled));
+      const start = (environment: ClusterEnv) =>
+        startNew(
+          home,
+          freshPlan(entry, this.#cluster.edition),
+          environment,
+          openingOf(entry, filled),
+        );
       return filled ? this.#cluster.runAtOnce(start) : this.#cluster.run(start);
     });
   }
@@ -405,12 +417,15 @@ export class ClusterSwitcher {
     this.#histories = null;
     this.#list?.close();
     this.#list = null;
-    this.#shelf = memoryShelves();
+    this.#shelf = memoryHistoryStores();
     this.#cluster.set({ storage: { kind: 'memory', reason }, host: 'one', deleted: null });
   }
 
   /** Starts a new cluster. `start` receives the place to store it, or null if the page runs in memory only. */
-  async #begin(entry: ClusterEntry, start: (home: Home | null) => Promise<void>): Promise<void> {
+  async #begin(
+    entry: ClusterEntry,
+    start: (home: StoredCluster | null) => Promise<void>,
+  ): Promise<void> {
     if (this.#list === null) {
       this.#show(entry);
       return start(null);
@@ -474,7 +489,7 @@ export class ClusterSwitcher {
     } catch (error) {
       if (await this.#isLost()) return this.#backAfterLoss(before, recording, discard);
       await this.#back();
-      return refusalOf(error, this.#cluster.state) ?? bugRefusal(error);
+      return switchRefusalOf(error, this.#cluster.state) ?? bugRefusal(error);
     }
   }
 
@@ -520,7 +535,7 @@ export class ClusterSwitcher {
     const isStored = this.#list !== null;
     this.#show(entry);
     if (isStored && (await this.#claim(entry)) === null) return;
-    await this.#cluster.run((around) => startFromRecording(null, recording, around));
+    await this.#cluster.run((environment) => startFromRecording(null, recording, environment));
     this.#cluster.set({ isBehindOnStoring: isStored });
   }
 
@@ -529,7 +544,7 @@ export class ClusterSwitcher {
     await this.#back();
     this.#cluster.notice({
       kind: 'link-refused',
-      reason: misfitWords({ kind: 'engine-failed', error: reasonOf(error) }),
+      reason: mismatchWords({ kind: 'engine-failed', error: reasonOf(error) }),
     });
   }
 
@@ -540,10 +555,10 @@ export class ClusterSwitcher {
     else this.#parked.set(this.#entry.id, [this.#entry, running.lab.conductor.recording()]);
   }
 
-  async openTraffic(wish: TrafficWish): Promise<Done> {
+  async openTraffic(request: TrafficRequest): Promise<Done> {
     const { chooseTraffic } = await import('./choose-traffic.ts');
     const claim = (entry: ClusterEntry) => this.#locks.claim(entry);
-    const chosen = await chooseTraffic(wish, await this.#entries(), this.#list && claim);
+    const chosen = await chooseTraffic(request, await this.#entries(), this.#list && claim);
     if ('open' in chosen) return this.#switchTo(chosen.open);
     this.#park();
     await this.#leave();
@@ -631,13 +646,13 @@ export class ClusterSwitcher {
   async startOver(filled?: true): Promise<Done> {
     const entry = this.#entry;
     if (entry === null) return refuse(t('No cluster is open.'), 'no-cluster');
-    const next = { ...nextOf(entry), aside: entry.generation };
+    const next = { ...nextGeneration(entry), aside: entry.generation };
     // Undo normally reopens the old run from its databases. Without storage there are none, so add the old run
     // to the saved histories instead.
     await this.#storeHistory(this.#list === null);
     if (this.#list === null) {
       await this.#leave();
-      await this.#beginNew(nextOf(entry), filled);
+      await this.#beginNew(nextGeneration(entry), filled);
       return DONE;
     }
     const begin = () =>
@@ -646,8 +661,8 @@ export class ClusterSwitcher {
         await retireGenerations(home.session, entry);
         const empty = { ...home, entry: next };
         const plan = freshPlan(entry, this.#cluster.edition);
-        await this.#cluster.run((around) =>
-          whole(startNew(empty, plan, around, openingOf(entry, filled)), () =>
+        await this.#cluster.run((environment) =>
+          finishStartup(startNew(empty, plan, environment, openingOf(entry, filled)), () =>
             this.#flip(home, next),
           ),
         );
@@ -667,13 +682,13 @@ export class ClusterSwitcher {
 
   /** Opens a recording as a new cluster, either at its end, or at its beginning so that the user can watch it play. */
   async openRecording(
-    opened: Opened,
+    opened: ImportedRecording,
     from: 'end' | 'beginning',
     name = opened.build === undefined ? t('Opened recording') : t('From a link'),
   ): Promise<ImportAnswer> {
     const entry = await entryForRecording(opened.recording, name, this.#list);
     const found: { differs?: Divergence } = {};
-    const start = async (home: Home | null): Promise<void> => {
+    const start = async (home: StoredCluster | null): Promise<void> => {
       const place = { cluster: this.#cluster, shelf: this.#shelf(entry.id), id: entry.id, home };
       const { startRecording } = await this.#cluster.loadSoon();
       const differs = await startRecording(opened, from, place);
@@ -682,7 +697,7 @@ export class ClusterSwitcher {
     const begin = () =>
       this.#begin(entry, start).catch((error: unknown) => {
         // If an imported recording makes the engine throw, refuse it. `#instead` then reopens the previous cluster.
-        if (refusalOf(error, this.#cluster.state) !== null) throw error;
+        if (switchRefusalOf(error, this.#cluster.state) !== null) throw error;
         throw new ReplayRefused({ kind: 'engine-failed', error: reasonOf(error) });
       });
     const done = await this.#instead(begin, () => discardCluster(this.#list, entry.id));
@@ -690,7 +705,7 @@ export class ClusterSwitcher {
   }
 
   /** Creates a cluster from a shared link, by replaying the link's recording to its end. */
-  async openMoment(moment: Moment): Promise<Done> {
+  async openMoment(moment: LinkedMoment): Promise<Done> {
     const done = await this.openRecording(moment, 'end');
     return done.ok
       ? done
@@ -698,12 +713,12 @@ export class ClusterSwitcher {
   }
 
   history(id: string, key: string): ReturnType<Clusters['history']> {
-    return textOf(this.#shelf(id), key);
+    return historyText(this.#shelf(id), key);
   }
 
   async removeHistory(id: string, key: string): Promise<Done> {
     const entry = this.#entry?.id === id ? this.#entry : await this.#list?.get(id);
-    return entry ? removeKept(this.#shelf(id), key, entry) : DONE;
+    return entry ? removeSavedHistory(this.#shelf(id), key, entry) : DONE;
   }
 
   /** The running cluster's histories. Null if no cluster is running, or if `deferred-code.ts` has not loaded yet. */

@@ -12,7 +12,7 @@ import {
   writeRecording,
 } from '../../lab/recording/recording-format.ts';
 import type { ImportAnswer } from '../../lab/client/page-api.ts';
-import type { ProgramCall, ProgramCalls, Progress } from '../../lab/client/program-calls.ts';
+import type { ProgramCall, ProgramCalls, ProgramProgress } from '../../lab/client/program-calls.ts';
 import type { RunAnswer, UntilAnswer } from '../../lab/verbs/answers.ts';
 import { assert, must } from '../../base/assert.ts';
 import { equalPlain } from '../../base/plain.ts';
@@ -21,7 +21,7 @@ import { packRecords } from '../../sim/packed-records.ts';
 import type { ClusterHistories } from './cluster-histories.ts';
 import { historyCalls } from './history-calls.ts';
 import { ClusterSwitcher } from './cluster-switcher.ts';
-import type { Follower, FeedSocket } from './follower.ts';
+import type { PlaygroundFollower, FeedSocket } from './playground-follower.ts';
 import { LogRefused } from '../storage/disk-log.ts';
 import { RunningCluster } from './running-cluster.ts';
 import type { NodeThread } from '../hosts/hosts.ts';
@@ -29,24 +29,24 @@ import { keepWorld } from '../../projections/state/copy-on-write.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { workerLocks } from '../hosts/worker-locks.ts';
 import { browserLocks, type Locks } from '../storage/locks.ts';
-import type { Stretch } from '../protocol/pace.ts';
+import type { FrameStep } from '../protocol/pace.ts';
 import {
-  answersOfEnded,
+  crashFallbacks,
   isStorageRefusing,
   isStuck,
   type ConductorCalls,
   type OpenRequest,
   type PumpAnswer,
 } from '../protocol/protocol.ts';
-import { pumpMax, pumpStretch } from './advance-frame.ts';
+import { pumpMax, pumpStep } from './advance-frame.ts';
 import { WatchedCondition } from './watched-condition.ts';
-import type * as laterCode from './later-code.ts';
-import { serve, type Answering, type Port } from '../protocol/rpc.ts';
-import type { Done, Given } from '../protocol/session-types.ts';
-import { isQuotaExceeded, reasonOf } from '../protocol/stored.ts';
+import type * as laterCode from './lazy-code.ts';
+import { serve, type RpcHandlers, type Port } from '../protocol/rpc.ts';
+import type { Done, IssueResult } from '../protocol/session-types.ts';
+import { isQuotaExceeded, reasonOf } from '../protocol/open-database.ts';
 import { tryOnce } from '../protocol/downloads.ts';
 import type { Command } from '../../sim/command.ts';
-import { type Running, moves, goLive } from './running.ts';
+import { type ActiveCluster, setAdvancing, goLive } from './active-cluster.ts';
 import type { Allowance } from '../../lab/commands/allowance.ts';
 import { advisingWithin } from '../../projections/topics/wording/advice.ts';
 
@@ -67,15 +67,15 @@ export interface ServiceOptions {
 
 const notRunning = (): string => t('No cluster is running on this page.');
 /** These calls need the deferred code. If they waited for it while at the head of the queue, they would block saving. */
-const NEEDS_SOON_CODE =
+const NEEDS_DEFERRED_CODE =
   /^(?:program|until|reach|evaluate|link|open|import|create|remove|startOver|undo|fence|histories)/;
 /** The deferred code also has the messages for PD's refusals. */
-const needsSoonCode = (call: string, [first]: readonly unknown[]): boolean =>
-  call === 'give' ? (first as Command | null)?.type === 'pd' : NEEDS_SOON_CODE.test(call);
+const needsDeferredCode = (call: string, [first]: readonly unknown[]): boolean =>
+  call === 'give' ? (first as Command | null)?.type === 'pd' : NEEDS_DEFERRED_CODE.test(call);
 /** These calls write nothing, so they are answered from memory while storage is rejecting writes. */
 const STORES_NOTHING = new Set(['now', 'state', 'events', 'hash', 'idle', 'cancel']);
-const GOES_ON: PumpAnswer = { ended: false };
-const noCluster = perLanguage(() => answersOfEnded(notRunning()));
+const NOT_ENDED: PumpAnswer = { ended: false };
+const noCluster = perLanguage(() => crashFallbacks(notRunning()));
 
 /** Answers the page's calls that come in on `port`. */
 export function serveConductor(port: Port, options: ServiceOptions): void {
@@ -93,7 +93,7 @@ export function serveConductor(port: Port, options: ServiceOptions): void {
 
 class ConductorService {
   /** The replay calls are added to these once their code is loaded. */
-  readonly calls: Answering<ConductorCalls>;
+  readonly calls: RpcHandlers<ConductorCalls>;
   #later: typeof laterCode | null = null;
   #programCalls: ProgramCalls | null = null;
   readonly #cluster: RunningCluster;
@@ -101,7 +101,7 @@ class ConductorService {
   readonly #spawn: (() => NodeThread) | null;
   readonly #connect: (address: string) => FeedSocket;
   /** Null unless the page's URL names a playground. */
-  #follower: Follower | null = null;
+  #follower: PlaygroundFollower | null = null;
   /** Serializes opening, closing and deleting clusters. */
   #turn: Promise<unknown> = Promise.resolve();
   /** Resolves once the latest storage interruption has been handled. */
@@ -155,11 +155,11 @@ class ConductorService {
   prepare(call: string, args: readonly unknown[]): Promise<void> | null {
     if (call === 'export') return null;
     const name = call === 'program.start' ? (args[1] as ProgramCall).type : call;
-    const isLater = ['run', 'inside', 'histories.actAt'].includes(name) || !(call in this.calls);
-    if (isLater && this.#later === null) return this.#loadRest();
+    const isLazy = ['run', 'inside', 'histories.actAt'].includes(name) || !(call in this.calls);
+    if (isLazy && this.#later === null) return this.#loadRest();
     const { running, soon } = this.#cluster;
-    const isSoon = needsSoonCode(call, args) || running?.judging.needsJudges === true;
-    return isSoon && soon === null ? this.#cluster.loadSoon().then(() => undefined) : null;
+    const isDeferred = needsDeferredCode(call, args) || running?.judging.needsJudges === true;
+    return isDeferred && soon === null ? this.#cluster.loadSoon().then(() => undefined) : null;
   }
 
   /** The deferred code, for calls that `prepare` has made wait for it. */
@@ -168,18 +168,18 @@ class ConductorService {
   }
 
   async #loadRest(): Promise<void> {
-    const [code] = await Promise.all([import('./later-code.ts'), this.#cluster.loadSoon()]);
+    const [code] = await Promise.all([import('./lazy-code.ts'), this.#cluster.loadSoon()]);
     if (this.#later === null) Object.assign(this.calls, code.replayTable());
     this.#later = code;
   }
 
   /** Holds an answer back until what it reports is stored. An ordinary frame reports nothing, so the next need not wait. */
   async finish(call: string, value: unknown): Promise<unknown> {
-    const tells = call === 'pump' ? value !== GOES_ON : call in this.#lab;
+    const tells = call === 'pump' ? value !== NOT_ENDED : call in this.#lab;
     if (!tells || (call === 'export' && this.#stuck !== null)) return value;
     if (STORES_NOTHING.has(call) && isStorageRefusing(this.#cluster.state)) return value;
     try {
-      await this.#cluster.told();
+      await this.#cluster.sent();
       await this.#recovered;
       return value;
     } catch (error) {
@@ -193,7 +193,7 @@ class ConductorService {
     this.#cluster.set({});
   }
 
-  #table(): Answering<ConductorCalls> {
+  #table(): RpcHandlers<ConductorCalls> {
     const switcher = this.#switcher;
     const cluster = this.#cluster;
     return {
@@ -216,7 +216,9 @@ class ConductorService {
       dismiss: (notice) => cluster.dismiss(notice),
       skipRerun: () => cluster.endRerun('disks'),
       loadRest: async () => {
-        await tryOnce(() => Promise.all([this.#loadRest(), import('../../lab/explain.ts')]));
+        await tryOnce(() =>
+          Promise.all([this.#loadRest(), import('../../lab/explain/explain.ts')]),
+        );
       },
       ...this.#lab,
       // Skip the queue during a replay, so that a long history does not block access to the other clusters.
@@ -226,10 +228,10 @@ class ConductorService {
           : this.#inTurn(() => switcher.list()),
       create: (plan) => this.#inPlace(() => switcher.create(plan)),
       open: (id) => this.#inPlace(() => switcher.open(id)),
-      switchCluster: (wish) =>
+      switchCluster: (target) =>
         this.#inPlace(() => {
-          if (typeof wish === 'string') return switcher.open(wish, true);
-          return wish ? switcher.openTraffic(wish) : switcher.leaveTraffic();
+          if (typeof target === 'string') return switcher.open(target, true);
+          return target ? switcher.openTraffic(target) : switcher.leaveTraffic();
         }),
       rename: (id, name) => this.#inTurn(() => switcher.rename(id, name)),
       remove: (id) => this.#inTurn(() => switcher.remove(id)),
@@ -254,7 +256,7 @@ class ConductorService {
       give: (command, mark, allowance) =>
         this.#onLab(
           async ({ lab }) =>
-            givenOf(await advisingWithin(allowance, () => lab.give(command, { mark }))),
+            issueResultOf(await advisingWithin(allowance, () => lab.give(command, { mark }))),
           noCluster().give,
         ),
       'program.start': (id, call) => this.#startCall(id, call),
@@ -269,7 +271,7 @@ class ConductorService {
         ),
       runSetup: (line, isOpening) =>
         this.#onLab(async ({ lab }) => {
-          const { runSetupLine } = await import('./later-code.ts');
+          const { runSetupLine } = await import('./lazy-code.ts');
           return runSetupLine(lab, line, isOpening);
         }, noCluster().run),
       until: (expression, options) =>
@@ -293,10 +295,10 @@ class ConductorService {
       openLink: (link) => this.#openLink(link),
       export: () => this.#export(),
       import: (recording, from) => this.#import(recording, from),
-    } satisfies Partial<Answering<ConductorCalls>>;
+    } satisfies Partial<RpcHandlers<ConductorCalls>>;
   }
 
-  #beginLine(running: Running, line: unknown, allowance?: Allowance) {
+  #beginLine(running: ActiveCluster, line: unknown, allowance?: Allowance) {
     return must(this.#later, 'the console').beginOn(running, line, allowance);
   }
 
@@ -305,7 +307,7 @@ class ConductorService {
     return (this.#programCalls ??= new this.#soon.ProgramCalls());
   }
 
-  async #startCall(id: number, call: ProgramCall): Promise<Progress> {
+  async #startCall(id: number, call: ProgramCall): Promise<ProgramProgress> {
     // A step is the only call that continues a recording's playback.
     if (call.type === 'step' && this.#cluster.running?.playback)
       return { ok: true, ended: [{ id, type: 'step', answer: await this.#step() }] };
@@ -316,7 +318,7 @@ class ConductorService {
     );
   }
 
-  async #moveForProgram(): Promise<Progress> {
+  async #moveForProgram(): Promise<ProgramProgress> {
     await this.#turn;
     if (this.#program.hasNews) return this.#program.news();
     const lost = noCluster()['program.move'];
@@ -326,7 +328,7 @@ class ConductorService {
   }
 
   /** The running cluster, if it is waiting for the browser's storage. */
-  get #stuck(): Running | null {
+  get #stuck(): ActiveCluster | null {
     const { running, state } = this.#cluster;
     return isStuck(state) ? running : null;
   }
@@ -338,7 +340,7 @@ class ConductorService {
   }
 
   /** Waits for a cluster that is being opened, unless storage is rejecting writes, in which case the wait might never end. */
-  async #opened(): Promise<Running> {
+  async #opened(): Promise<ActiveCluster> {
     if (this.#cluster.running === null || !isStorageRefusing(this.#cluster.state)) await this.#turn;
     const { running } = this.#cluster;
     assert(running !== null, 'No cluster is running on this page.');
@@ -414,13 +416,13 @@ class ConductorService {
   }
 
   /** Runs a user's request on the lab once the cluster is open. This ends any playback, because the history is now the user's. */
-  async #onLab<T>(work: (running: Running) => Promise<T>, otherwise: T): Promise<T> {
+  async #onLab<T>(work: (running: ActiveCluster) => Promise<T>, otherwise: T): Promise<T> {
     await this.#turn;
     const { running } = this.#cluster;
     if (running === null) return otherwise;
     goLive(running);
     this.#waiting += 1;
-    moves(running, true);
+    setAdvancing(running, true);
     try {
       const answer = await work(running);
       await this.#cluster.afterCall();
@@ -430,7 +432,7 @@ class ConductorService {
       if (error instanceof LogRefused) return otherwise;
       throw (await this.#switcher.isInterrupted()) ? error : this.#failed(error);
     } finally {
-      moves(running, false);
+      setAdvancing(running, false);
       this.#waiting -= 1;
     }
   }
@@ -464,45 +466,45 @@ class ConductorService {
   }
 
   /** Sends the page all records up to the engine's position, before the answer. */
-  #flush(running: Running): void {
+  #flush(running: ActiveCluster): void {
     if (this.#cluster.running !== running) return;
     this.#cluster.outbox.flush(running.lab.conductor.now);
     running.live.noteClock(false);
   }
 
-  async #pump(stretch: Stretch | 'max', onlyToGoal: boolean): Promise<PumpAnswer> {
+  async #pump(stretch: FrameStep | 'max', onlyToGoal: boolean): Promise<PumpAnswer> {
     const { running } = this.#cluster;
-    if (running === null || this.#waiting > 0 || running.lab.waits.ownsTime) return GOES_ON;
+    if (running === null || this.#waiting > 0 || running.lab.waits.ownsTime) return NOT_ENDED;
     if (this.#follower?.follows === true) return this.#follow(this.#follower);
     const { lab, underWay, judging } = running;
     const { violations } = judging;
-    moves(running, true);
+    setAdvancing(running, true);
     try {
       const ended = await lab.serve(() => {
         if (this.#cluster.running !== running) return false;
         if (onlyToGoal && running.shown === null) return false;
         const { playback } = running;
         const goal = running.shown?.goal ?? null;
-        const pumped = { conductor: lab.conductor, playback, underWay, judging, goal };
+        const context = { conductor: lab.conductor, playback, underWay, judging, goal };
         return stretch === 'max'
-          ? pumpMax(pumped, () => performance.now())
-          : pumpStretch(pumped, stretch);
+          ? pumpMax(context, () => performance.now())
+          : pumpStep(context, stretch);
       });
       if (ended) goLive(running);
       lab.waits.sweep();
       this.#flush(running);
       if (running.shown?.settle() === true) running.shown = null;
       // The page must learn of a violation before it requests another frame.
-      return ended || judging.violations !== violations ? { ended } : GOES_ON;
+      return ended || judging.violations !== violations ? { ended } : NOT_ENDED;
     } catch (error) {
       await this.#stumbled(running, error);
       return { ended: true };
     } finally {
-      moves(running, false);
+      setAdvancing(running, false);
     }
   }
 
-  async #follow(follower: Follower): Promise<PumpAnswer> {
+  async #follow(follower: PlaygroundFollower): Promise<PumpAnswer> {
     try {
       return { ended: await follower.frame() };
     } catch (error) {
@@ -532,7 +534,7 @@ class ConductorService {
    * Handles an error thrown while time was advancing. During a playback the recording may be at fault, and the previous
    * cluster is still intact.
    */
-  async #stumbled({ playback }: Running, error: unknown): Promise<void> {
+  async #stumbled({ playback }: ActiveCluster, error: unknown): Promise<void> {
     if (error instanceof LogRefused) return;
     if (playback === null) throw this.#failed(error);
     await this.#inTurn(() => this.#switcher.leaveFollowed(error));
@@ -564,8 +566,8 @@ class ConductorService {
   /** Follows the playground, unless the URL has opened something else. If there is no playground, starts a cluster in memory. */
   async #meet(feed: string, { first }: OpenRequest): Promise<void> {
     const switcher = this.#switcher;
-    const { Follower } = await import('./follower.ts');
-    const follower = new Follower({
+    const { PlaygroundFollower } = await import('./playground-follower.ts');
+    const follower = new PlaygroundFollower({
       cluster: this.#cluster,
       connect: () => this.#connect(feed),
       open: (recording) =>
@@ -610,7 +612,7 @@ class ConductorService {
   }
 }
 
-function givenOf(answer: RunAnswer): Given {
+function issueResultOf(answer: RunAnswer): IssueResult {
   if (!answer.ok) return withoutPlace(answer);
   return { ok: true, op: answer.kind === 'command' ? answer.op : null };
 }

@@ -2,10 +2,10 @@
 // while it lives. The lock is released only when the worker is gone, never because it is slow or hidden.
 
 import { browserLocks } from '../storage/locks.ts';
-import { tellLanguage } from '../protocol/languages.ts';
+import { sendLanguage } from '../protocol/languages.ts';
 import { serveConductor } from './conductor-service.ts';
 import { startConductorWorker } from './start-worker.ts';
-import { hearDownloads } from '../protocol/worker-downloads.ts';
+import { watchDownloads } from '../protocol/worker-downloads.ts';
 import { beginWork } from '../protocol/pending-work.ts';
 import { awaitStartup } from '../protocol/worker-startup.ts';
 
@@ -18,7 +18,7 @@ export interface ConductorThread {
 }
 
 /** The first message of a conductor's worker. */
-export interface Up {
+export interface ConductorGreeting {
   /** The name of the lock that the worker holds while it is alive. */
   readonly alive: string;
 }
@@ -35,16 +35,16 @@ export async function startConductor(): Promise<ConductorThread> {
 
 async function startInWorker(): Promise<ConductorThread | null> {
   const worker = startConductorWorker();
-  const greeting = new Promise<MessageEvent<Up>>((resolve) => {
+  const greeting = new Promise<MessageEvent<ConductorGreeting>>((resolve) => {
     worker.addEventListener('message', resolve, { once: true });
   });
   if (!(await awaitStartup(worker, greeting))) return null;
   const ended = endOf(worker, (await greeting).data.alive);
-  const stopTelling = tellLanguage(worker);
-  const stopHearing = hearDownloads(worker);
+  const stopSending = sendLanguage(worker);
+  const stopWatching = watchDownloads(worker);
   const end = (): void => {
-    stopTelling();
-    stopHearing();
+    stopSending();
+    stopWatching();
     worker.terminate();
   };
   // A worker keeps running after an uncaught error, but whatever it was doing is only half done.

@@ -1,25 +1,27 @@
 // The entry point of the conductor's worker. Nodes get their own workers if the browser supports nested workers.
 
 import { serveConductor } from './conductor-service.ts';
-import type { Up } from './conductor-thread.ts';
+import type { ConductorGreeting } from './conductor-thread.ts';
 import { startNodeWorker } from './start-worker.ts';
 import { browserLocks } from '../storage/locks.ts';
-import { hearLanguage } from '../protocol/languages.ts';
-import { tellDownloads } from '../protocol/worker-downloads.ts';
+import { receiveLanguage } from '../protocol/languages.ts';
+import { reportDownloads } from '../protocol/worker-downloads.ts';
 
 // The page uses this lock to detect that the thread is alive.
 // Untranslated: it names a lock.
-const up: Up = { alive: `loom conductor ${crypto.getRandomValues(new Uint32Array(2)).join(' ')}` };
+const up: ConductorGreeting = {
+  alive: `loom conductor ${crypto.getRandomValues(new Uint32Array(2)).join(' ')}`,
+};
 await browserLocks()
   .hold(up.alive)
   .catch(() => undefined);
 self.postMessage(up);
-tellDownloads(self);
+reportDownloads(self);
 
 serveConductor(self, {
   loom: __VERSION__,
   build: __BUILD_ID__,
   engine: __ENGINE_ID__,
   spawn: typeof Worker === 'function' ? startNodeWorker : null,
-  languageArriving: hearLanguage(self),
+  languageArriving: receiveLanguage(self),
 });

@@ -5,8 +5,11 @@ import { openDB } from 'idb';
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { runLine } from '../../lab/run-line.ts';
-import { roomOf, skippingRoom } from '../../testing/harness/fakes/room-of.ts';
-import { freshPlan, type ClusterEntry, type Home } from '../storage/cluster-list.ts';
+import {
+  testRunningCluster,
+  replaySkippingCluster,
+} from '../../testing/harness/fakes/test-running-cluster.ts';
+import { freshPlan, type ClusterEntry, type StoredCluster } from '../storage/cluster-list.ts';
 import type { RunningCluster } from './running-cluster.ts';
 import { deleteDatabase } from '../protocol/database-requests.ts';
 import { diskName } from '../storage/idb-disk.ts';
@@ -30,12 +33,12 @@ class Stored {
     aside: null,
   };
   #room: RunningCluster | null = null;
-  #home: Home | null = null;
+  #home: StoredCluster | null = null;
 
   async open(history: 'replayed' | 'skipped' = 'replayed'): Promise<RunningCluster> {
     const session = await SessionDb.open(this.entry.id);
-    const home = (entry: ClusterEntry): Home => ({ entry, session });
-    const { room } = history === 'skipped' ? skippingRoom() : roomOf();
+    const home = (entry: ClusterEntry): StoredCluster => ({ entry, session });
+    const { room } = history === 'skipped' ? replaySkippingCluster() : testRunningCluster();
     const { entry } = this;
     if (this.#room === null)
       await room.run((around) => startNew(home(entry), freshPlan(entry), around));

@@ -3,8 +3,8 @@
 
 import type { Plain } from '../../base/plain.ts';
 import { nodesOfCluster } from '../../sim/simulation.ts';
-import { RECORDING_FORMAT, type Plan } from '../../sim/recording.ts';
-import { standingFaults } from '../../sim/standing-faults.ts';
+import { RECORDING_FORMAT, type ClusterStart } from '../../sim/recording.ts';
+import { activeFaultCommands } from '../../sim/active-faults.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import {
   nodeRank,
@@ -15,15 +15,23 @@ import {
   type NodeId,
 } from '../../tikv/ids.ts';
 import { settingsProblem, type SettingChanges } from '../../tikv/config.ts';
-import type { Home } from '../storage/cluster-list.ts';
-import { startAtBeginning, whole, type LiveCluster, type Surroundings } from './live-cluster.ts';
-import { clusterNow, type Found } from './start-again.ts';
-import { imagesOf, lostAmong, type Images } from '../storage/lost-disks.ts';
+import type { StoredCluster } from '../storage/cluster-list.ts';
+import {
+  startAtBeginning,
+  finishStartup,
+  type LiveCluster,
+  type ClusterEnv,
+} from './live-cluster.ts';
+import { clusterNow, type ReloadState } from './restart-cluster.ts';
+import { imagesOf, lostDisksOf, type DiskImages } from '../storage/lost-disks.ts';
 import type { StoredSession } from '../storage/session-db.ts';
 import { databasesUnder } from '../storage/stored-rows.ts';
 
 /** Replaces an unreadable recording with the cluster as it was planned, plus every node that has a disk. */
-export async function withoutRecording({ entry }: Home, plan: Plan): Promise<StoredSession> {
+export async function withoutRecording(
+  { entry }: StoredCluster,
+  plan: ClusterStart,
+): Promise<StoredSession> {
   const names = await databasesUnder(`loom/${entry.id}/${entry.generation}/`);
   const planned = nodesOfCluster(plan.cluster);
   const joined = names
@@ -38,9 +46,9 @@ export async function withoutRecording({ entry }: Home, plan: Plan): Promise<Sto
 
 /** Adds these stores to the cluster. Their labels are left empty, because PD already has them. */
 function withStores(
-  { cluster }: Pick<Plan, 'cluster'>,
+  { cluster }: Pick<ClusterStart, 'cluster'>,
   stores: readonly NodeId[],
-): Plan['cluster'] {
+): ClusterStart['cluster'] {
   if (stores.length === 0) return cluster;
   const joined = [...(cluster.joined ?? []), ...stores.map((node) => [node, []] as const)];
   return { ...cluster, joined: joined.toSorted(([a], [b]) => nodeRank(a) - nodeRank(b)) };
@@ -51,9 +59,9 @@ function withStores(
  * away, because an empty store that returned under its old ids would vote again.
  */
 export async function startFromDisks(
-  home: Home,
-  { stored, disks }: Omit<Found, 'checkpoint'>,
-  surroundings: Surroundings,
+  home: StoredCluster,
+  { stored, disks }: Omit<ReloadState, 'checkpoint'>,
+  environment: ClusterEnv,
 ): Promise<LiveCluster> {
   const base = imagesOf(disks);
   const destroyed = disks.filter(({ state }) => state === 'destroyed').map(({ node }) => node);
@@ -62,25 +70,25 @@ export async function startFromDisks(
   const now = clusterNow(stored);
   const cluster = {
     ...withStores({ cluster: now }, forgotten),
-    settings: takenSettings(now.settings),
+    settings: validSettings(now.settings),
     begins: boundOfPd(base),
   };
   const { seed, cluster: first } = stored.head.recording;
-  const faults = await standingFaults({
+  const faults = await activeFaultCommands({
     seed,
-    cluster: { ...first, settings: takenSettings(first.settings) },
+    cluster: { ...first, settings: validSettings(first.settings) },
     commands: stored.commands,
   });
   const plan = { edition: NEWEST_EDITION, seed, cluster, base };
-  return whole(startAtBeginning(home, plan, surroundings), async ({ conductor }) => {
-    for (const node of [...destroyed, ...lostAmong(disks), ...forgotten])
+  return finishStartup(startAtBeginning(home, plan, environment), async ({ conductor }) => {
+    for (const node of [...destroyed, ...lostDisksOf(disks), ...forgotten])
       await conductor.give({ type: 'destroy', node });
     for (const fault of faults) await conductor.give(fault);
   });
 }
 
 /** Drops invalid settings, because another version of Loom may have accepted some that this one rejects. */
-function takenSettings(changes: SettingChanges): SettingChanges {
+function validSettings(changes: SettingChanges): SettingChanges {
   let taken: SettingChanges = {};
   for (const [name, value] of Object.entries(changes)) {
     const more = { ...taken, [name]: value };
@@ -90,13 +98,13 @@ function takenSettings(changes: SettingChanges): SettingChanges {
 }
 
 /** Collects the rows of all PD members, because any one member may lag. */
-const rowsOfPd = (base: Images): [string, Plain][] =>
+const rowsOfPd = (base: DiskImages): [string, Plain][] =>
   base
     .flatMap(([node, image]) => (isPdNode(node) ? (image.meta ?? []) : []))
     .map(([key, row]) => [String(key), row]);
 
 /** PD remembers every store that ever existed, even one that is in no recording. Its id must not be reused. */
-const storesOfPd = (base: Images): NodeId[] =>
+const storesOfPd = (base: DiskImages): NodeId[] =>
   rowsOfPd(base).flatMap(([key]) => {
     const store = /^store\/(\d+)$/.exec(key)?.[1];
     return store === undefined ? [] : [storeNode(Number(store))];
@@ -106,7 +114,7 @@ const storesOfPd = (base: Images): NodeId[] =>
  * Time resumes at the bound of PD's timestamps. If it began at 0, timestamps would stall until it caught up, and the
  * locks of dead clients would not expire.
  */
-function boundOfPd(base: Images): Micros {
+function boundOfPd(base: DiskImages): Micros {
   const bounds = rowsOfPd(base).map(([key, row]) =>
     key === 'timestamp' && typeof row === 'number' ? row : 0,
   );

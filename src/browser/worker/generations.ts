@@ -10,11 +10,15 @@ import {
   writeRecording,
   type Read,
 } from '../../lab/recording/recording-format.ts';
-import { putRecording, type KeptHistory, type WithShelf } from '../../lab/histories/shelf.ts';
+import {
+  putRecording,
+  type StoredHistory,
+  type WithStorage,
+} from '../../lab/histories/history-storage.ts';
 import { inEnglish } from '../../language/translate.ts';
 import type { Recording } from '../../sim/recording.ts';
-import type { ClusterEntry, Home } from '../storage/cluster-list.ts';
-import { rowsOn, storedShelf } from './kept-histories.ts';
+import type { ClusterEntry, StoredCluster } from '../storage/cluster-list.ts';
+import { savedHistoryRows, storedHistories } from './saved-histories.ts';
 import {
   deleteSession,
   SessionDb,
@@ -23,14 +27,14 @@ import {
 } from '../storage/session-db.ts';
 import { databasesUnder, dumpUnder } from '../storage/stored-rows.ts';
 import { deleteDatabase } from '../protocol/database-requests.ts';
-import { DamagedData, unlessDamaged } from '../protocol/stored.ts';
+import { DamagedData, unlessDamaged } from '../protocol/open-database.ts';
 
 /** Opens a cluster's session database. An unreadable one is saved as a dump and replaced with an empty one. */
 export async function openSession(cluster: string): Promise<SessionDb> {
   const session = await unlessDamaged(SessionDb.open(cluster));
   if (session !== null) return session;
   const history = unreadable(`session-${Date.now()}`, 'The database of its recordings is damaged.');
-  await keep(storedShelf(cluster), history, await dumpUnder(sessionName(cluster)));
+  await saveHistory(storedHistories(cluster), history, await dumpUnder(sessionName(cluster)));
   await deleteSession(cluster);
   return SessionDb.open(cluster);
 }
@@ -45,7 +49,7 @@ export const recordingOf = ({ head, commands, clock }: StoredSession): Recording
 export async function readStored({
   entry,
   session,
-}: Home): Promise<Read<{ readonly stored: StoredSession }>> {
+}: StoredCluster): Promise<Read<{ readonly stored: StoredSession }>> {
   try {
     const stored = await session.read(entry.generation);
     if (stored === null) return refuse(`${session.name}: There is no recording.`, 'damaged-data');
@@ -61,16 +65,25 @@ export async function readStored({
 }
 
 /** Builds a recording's entry in the list of saved histories. */
-export const summaryOf = (
+export const historySummary = (
   key: string,
   kind: 'earlier' | 'original',
   { commands, end }: Recording,
-): KeptHistory => ({ key, kind, kept: Date.now(), commands: commands.length, until: end?.at ?? 0 });
+): StoredHistory => ({
+  key,
+  kind,
+  kept: Date.now(),
+  commands: commands.length,
+  until: end?.at ?? 0,
+});
 
-export const keep = (shelf: WithShelf, history: KeptHistory, text: string): Promise<void> =>
-  shelf('write', (open) => open.put(history, text));
+export const saveHistory = (
+  shelf: WithStorage,
+  history: StoredHistory,
+  text: string,
+): Promise<void> => shelf('write', (open) => open.put(history, text));
 
-const unreadable = (key: string, problem: string): KeptHistory => ({
+const unreadable = (key: string, problem: string): StoredHistory => ({
   key,
   kind: 'unreadable',
   kept: Date.now(),
@@ -78,20 +91,20 @@ const unreadable = (key: string, problem: string): KeptHistory => ({
 });
 
 /** A destroyed node's later disks have the generation's number followed by a dot. */
-const prefixesOf = ({ id, generation }: Home['entry']): string[] => [
+const prefixesOf = ({ id, generation }: StoredCluster['entry']): string[] => [
   `loom/${id}/${generation}/`,
   `loom/${id}/${generation}.`,
 ];
 
 /** Deletes a generation's databases and its recording. */
-export async function dropGeneration({ entry, session }: Home): Promise<void> {
+export async function dropGeneration({ entry, session }: StoredCluster): Promise<void> {
   await clearGeneration(entry);
   await session.forget(entry.generation);
 }
 
 /** Deletes a generation's disks, log and checkpoints, except for the databases named in `kept`. */
 export async function clearGeneration(
-  entry: Home['entry'],
+  entry: StoredCluster['entry'],
   kept: readonly string[] = [],
 ): Promise<void> {
   for (const name of await databasesUnder(...prefixesOf(entry)))
@@ -106,22 +119,22 @@ export async function retireGenerations(session: SessionDb, entry: ClusterEntry)
   const { id, last, aside } = entry;
   for (let generation = 1; generation <= last + 1; generation++) {
     if (generation === entry.generation || generation === aside) continue;
-    if (generation <= last) await keepHistory({ entry: { id, generation }, session });
+    if (generation <= last) await archiveGeneration({ entry: { id, generation }, session });
     await dropGeneration({ entry: { id, generation }, session });
   }
 }
 
-async function keepHistory(home: Home): Promise<void> {
+async function archiveGeneration(home: StoredCluster): Promise<void> {
   const { id, generation } = home.entry;
   const key = `generation-${generation}`;
-  const shelf = storedShelf(id);
+  const shelf = storedHistories(id);
   const read = await readStored(home).catch((error: unknown) => {
     if (!(error instanceof DamagedData)) throw error;
     return refuse(error.what, 'damaged-data');
   });
   if (read.ok) {
     const recording = recordingOf(read.stored);
-    const row = (await rowsOn(shelf)).find((each) => each.generation === generation);
+    const row = (await savedHistoryRows(shelf)).find((each) => each.generation === generation);
     if (row !== undefined && row.kind !== 'unreadable') {
       const isBehind = row.commands < recording.commands.length || row.until < read.stored.clock.at;
       if (isBehind) await shelf('write', (open) => putRecording(open, row, recording, null));
@@ -129,11 +142,11 @@ async function keepHistory(home: Home): Promise<void> {
     }
     // Without commands or disks to begin with, starting over gives the same history again.
     if (recording.commands.length === 0 && recording.base === undefined) return;
-    return keep(shelf, summaryOf(key, 'earlier', recording), writeRecording(recording));
+    return saveHistory(shelf, historySummary(key, 'earlier', recording), writeRecording(recording));
   }
   const prefixes = prefixesOf(home.entry);
   const isRetired = (await databasesUnder(...prefixes)).length === 0;
   if (isRetired && !(await home.session.has(generation))) return;
   const dump = await dumpUnder(home.session.name, ...prefixes);
-  return keep(shelf, unreadable(key, read.reason), dump);
+  return saveHistory(shelf, unreadable(key, read.reason), dump);
 }

@@ -1,13 +1,13 @@
 // Implements the page's calls on the open cluster's histories.
 
-import type { answersOfEnded, HistoryCalls } from '../protocol/protocol.ts';
+import type { crashFallbacks, HistoryCalls } from '../protocol/protocol.ts';
 import type { ClusterHistories } from './cluster-histories.ts';
 
 /** Runs `work` in its turn, or returns `otherwise` if no cluster runs. */
 type InTurn = <T>(work: (histories: ClusterHistories) => Promise<T>, otherwise: T) => Promise<T>;
 
 export const historyCalls = (
-  none: () => ReturnType<typeof answersOfEnded>,
+  none: () => ReturnType<typeof crashFallbacks>,
   on: InTurn,
 ): HistoryCalls => ({
   'histories.list': () => on((of) => of.list(), none()['histories.list']),

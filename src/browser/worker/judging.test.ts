@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { foldRecord } from '../../projections/fold/fold.ts';
-import { leaderOf } from '../../projections/topics/cluster/questions.ts';
+import { leaderOf } from '../../projections/topics/cluster/selectors.ts';
 import { newWorld, type World } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
 import { Conductor } from '../../sim/conductor.ts';
@@ -9,7 +9,7 @@ import type { JournalRecord } from '../../sim/record.ts';
 import { replay } from '../../sim/replay.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import { Judging } from './judging.ts';
-import { pumpMax, pumpStretch, type Pumped } from './advance-frame.ts';
+import { pumpMax, pumpStep, type FrameContext } from './advance-frame.ts';
 import { Activity } from './activity.ts';
 
 // With these settings, a store that is told to campaign is not ignored.
@@ -22,7 +22,7 @@ const put: Command = {
 };
 const mutate = (rule: string, on = true): Command => ({ type: 'mutate', rule, on });
 
-async function setUp(): Promise<Pumped & { readonly world: World }> {
+async function setUp(): Promise<FrameContext & { readonly world: World }> {
   const world = newWorld();
   const judging = new Judging(() => new InvariantMonitor());
   const kept: JournalRecord[] = [];
@@ -41,9 +41,9 @@ async function setUp(): Promise<Pumped & { readonly world: World }> {
 }
 
 /** Runs up to `most` page frames, until an invariant is violated. */
-async function frames(pumped: Pumped, most: number): Promise<void> {
+async function frames(pumped: FrameContext, most: number): Promise<void> {
   for (let frame = 0; frame < most && pumped.judging.violations.length === 0; frame++)
-    await pumpStretch(pumped, { by: 4000, idleBy: 4000 });
+    await pumpStep(pumped, { by: 4000, idleBy: 4000 });
 }
 
 /** The store that is not the leader campaigns. */
@@ -71,7 +71,7 @@ describe('a rule that is broken on purpose', () => {
       expect(conductor.records - (found?.violation.record ?? 0)).toBeLessThan(30);
 
       // The next frame keeps running, and replaying the recording reports the same violation.
-      await pumpStretch(pumped, { by: 4000, idleBy: 4000 });
+      await pumpStep(pumped, { by: 4000, idleBy: 4000 });
       const again = new Judging(() => new InvariantMonitor());
       await replay(conductor.recording(), {
         hosts: memoryHosts(),

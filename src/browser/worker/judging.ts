@@ -8,7 +8,7 @@ import type { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { Violation } from '../../sim/judges/judge.ts';
 import { sameId } from '../../sim/record-id.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import type { Objection } from '../protocol/session-types.ts';
+import type { ProvenViolation } from '../protocol/session-types.ts';
 
 function witnessesOf({ witnesses }: Violation, known: readonly JournalRecord[]): JournalRecord[] {
   const found = witnesses.map((id) => known.findLast((record) => sameId(record.id, id)));
@@ -23,7 +23,7 @@ export class Judging {
   #monitor: InvariantMonitor | null = null;
   #unjudged: JournalRecord[] = [];
   readonly #broken = new Set<string>();
-  #violations: readonly Objection[] = [];
+  #violations: readonly ProvenViolation[] = [];
 
   /** `newMonitor` returns null until the judges' code has arrived. */
   constructor(newMonitor: () => InvariantMonitor | null) {
@@ -50,7 +50,7 @@ export class Judging {
   }
 
   /** The violations so far, oldest first, at most one per judge. It is a new array whenever it has grown. */
-  get violations(): readonly Objection[] {
+  get violations(): readonly ProvenViolation[] {
     return this.#violations;
   }
 

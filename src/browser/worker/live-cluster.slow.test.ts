@@ -8,19 +8,14 @@ import type { JournalRecord } from '../../sim/record.ts';
 import { replay } from '../../sim/replay.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { checkpointBefore } from '../storage/checkpoints.ts';
-import type { Home } from '../storage/cluster-list.ts';
+import type { StoredCluster } from '../storage/cluster-list.ts';
 import { redoLog } from '../storage/disk-log.ts';
 import { startFromDisks } from './from-disks.ts';
 import { deleteDatabase } from '../protocol/database-requests.ts';
 import { diskName, IdbDisk } from '../storage/idb-disk.ts';
 import { Savepoints } from './savepoints.ts';
-import {
-  startFromRecording,
-  startNew,
-  type LiveCluster,
-  type Surroundings,
-} from './live-cluster.ts';
-import { disksOf, startAgain } from './start-again.ts';
+import { startFromRecording, startNew, type LiveCluster, type ClusterEnv } from './live-cluster.ts';
+import { disksOf, restartCluster } from './restart-cluster.ts';
 import { DisksDiffer } from '../storage/lost-disks.ts';
 import { SessionDb } from '../storage/session-db.ts';
 import { noLocks } from '../storage/locks.ts';
@@ -30,12 +25,12 @@ const cluster = { stores: 3, clients: 1, settings: {} };
 const NODES = ['s1', 's2', 's3', 'pd1', 'c1'];
 let clusters = 0;
 
-async function home(): Promise<Home> {
+async function home(): Promise<StoredCluster> {
   const id = `live${clusters++}`;
   return { entry: { id, generation: 1 }, session: await SessionDb.open(id) };
 }
 
-function surroundings(records: JournalRecord[] = []): Surroundings {
+function surroundings(records: JournalRecord[] = []): ClusterEnv {
   return {
     locks: noLocks,
     spawn: null,
@@ -153,7 +148,7 @@ async function use(live: LiveCluster, rng: Rng): Promise<void> {
   }
 }
 
-async function reopen(home: Home, around: Surroundings): Promise<LiveCluster> {
+async function reopen(home: StoredCluster, around: ClusterEnv): Promise<LiveCluster> {
   for (const connection of connections) connection.close();
   connections.clear();
   const at = { ...home, session: await SessionDb.open(home.entry.id) };
@@ -162,11 +157,14 @@ async function reopen(home: Home, around: Surroundings): Promise<LiveCluster> {
   const stored = { ...known, clock: await redoLog(at.entry, known.clock) };
   const disks = await disksOf(at, stored, around.locks);
   const checkpoint = await checkpointBefore(at.entry, stored.clock.at, 'e1');
-  return startAgain(at, { stored, disks, checkpoint }, around);
+  return restartCluster(at, { stored, disks, checkpoint }, around);
 }
 
 /** Returns what the databases hold now, and what they should hold according to the recording. */
-async function bothDisks({ conductor }: LiveCluster, at: Home): Promise<[unknown, unknown]> {
+async function bothDisks(
+  { conductor }: LiveCluster,
+  at: StoredCluster,
+): Promise<[unknown, unknown]> {
   const model = memoryHosts();
   const again = await replay(conductor.recording(), { hosts: model });
   expect(again.hash()).toBe(conductor.hash());
@@ -189,7 +187,7 @@ test.each(Array.from({ length: sampled(6, 30) }, (_, i) => i + 1))(
     const rng = newRng(seed, 'deaths');
     const at = await home();
     // The nodes either write separately, or share one log and run ahead of it.
-    const around = (): Surroundings => ({ ...surroundings(), mayGather: seed % 3 > 0 });
+    const around = (): ClusterEnv => ({ ...surroundings(), mayGather: seed % 3 > 0 });
     let live = await startNew(at, { edition: NEWEST_EDITION, seed, cluster }, around());
     for (let reload = 0; reload < 6; reload++) {
       const { died, end } = dieAfter(below(rng, 25), below(rng, 2) === 0);
@@ -241,7 +239,7 @@ test('disks that contradict the history are noticed, and a new history begins fr
   const stored = await session.read(1);
   if (stored === null) return expect.fail('the session is stored');
   const disks = await disksOf(at, stored, surroundings().locks);
-  const next: Home = { session, entry: { ...at.entry, generation: 2 } };
+  const next: StoredCluster = { session, entry: { ...at.entry, generation: 2 } };
   const anew = await startFromDisks(next, { stored, disks }, surroundings());
   const begins = anew.conductor.now;
   // PD's clock also continues from where it was.

@@ -1,28 +1,28 @@
 // A running cluster: its conductor, its hosts, and the writer of its recording. There is one function for each way to
-// start it: new, from a recording, after a reload (start-again.ts), or from the disks alone (from-disks.ts).
+// start it: new, from a recording, after a reload (restart-cluster.ts), or from the disks alone (from-disks.ts).
 // (determinism.md#reloads-and-crashes)
 
 import { must } from '../../base/assert.ts';
 import { clonePlain } from '../../base/plain.ts';
-import { runOpening, type Opening } from '../../lab/first-writes.ts';
+import { runOpening, type Opening } from '../../lab/sample-data/sample-writes.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts, type MemoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { rebase, type Rebased } from '../../sim/rebase.ts';
+import { rebase, type RebaseResult } from '../../sim/rebase.ts';
 import {
   planOf,
   RECORDING_FORMAT,
-  type Plan,
+  type ClusterStart,
   type Recording,
   type TimedCommand,
 } from '../../sim/recording.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { Checkpoints, CheckpointSchedule, type JournalReaders } from '../storage/checkpoints.ts';
-import type { Home } from '../storage/cluster-list.ts';
+import type { StoredCluster } from '../storage/cluster-list.ts';
 import { DatabaseWatch, type Interruption } from '../storage/database-watch.ts';
 import { DiskLog, LogRefused } from '../storage/disk-log.ts';
 import { browserHosts, type BrowserHosts, type NodeThread } from '../hosts/hosts.ts';
-import { diskName, eraOf, fillDisk } from '../storage/idb-disk.ts';
+import { diskName, diskEpochOf, fillDisk } from '../storage/idb-disk.ts';
 import type { Locks } from '../storage/locks.ts';
 import { disksByName, fillDisks, type NamedDisks, type OnFilling } from '../storage/fill-disks.ts';
 import { HostPlacement } from '../hosts/host-placement.ts';
@@ -30,7 +30,7 @@ import type { Savepoints } from './savepoints.ts';
 import { WriteAhead } from '../storage/write-ahead.ts';
 
 /** The services that a cluster needs from the thread it runs in. */
-export interface Surroundings {
+export interface ClusterEnv {
   readonly locks: Locks;
   /** Creates a worker for a node. If null, nodes run in this thread. */
   readonly spawn: (() => NodeThread) | null;
@@ -62,12 +62,12 @@ export interface Surroundings {
   /** Called with the error when the browser rejects writes and the cluster has to wait, and with null when it resumes. */
   readonly onStuck: (error: unknown) => void;
   /** Called after a reload has repaired missing, damaged or changed disks from the history. */
-  readonly onMended: (mended: Mended) => void;
+  readonly onMended: (repairs: DiskRepairs) => void;
   readonly wallMs: () => number;
 }
 
 /** Stores without a disk count as destroyed; other disks were written again from the history. */
-export interface Mended {
+export interface DiskRepairs {
   readonly destroyed: readonly NodeId[];
   readonly restored: readonly NodeId[];
 }
@@ -96,8 +96,8 @@ export interface LiveCluster {
 
 /** `last` counts the records up to the newest checkpoint. Each one that is taken also becomes a savepoint. */
 function checkpointsOf(
-  home: Home,
-  { followers, checkpointEvery: every, wallMs, engine, savepoints }: Surroundings,
+  home: StoredCluster,
+  { followers, checkpointEvery: every, wallMs, engine, savepoints }: ClusterEnv,
   { log, last }: { readonly log: DiskLog; readonly last: number },
 ): Checkpoints {
   return new Checkpoints(home, followers, {
@@ -110,21 +110,21 @@ function checkpointsOf(
   });
 }
 
-type Live = ReturnType<typeof live>;
+type ClusterParts = ReturnType<typeof live>;
 
 /** The parts that every way of starting a stored cluster shares. */
 export function live(
-  home: Home,
-  surroundings: Surroundings,
+  home: StoredCluster,
+  environment: ClusterEnv,
   stored: readonly TimedCommand[],
   /** The record count at the checkpoint that the cluster starts from. */
   records = 0,
 ) {
   const { entry, session } = home;
-  const { wallMs } = surroundings;
+  const { wallMs } = environment;
   const commands = [...stored];
   let opening = true;
-  let again = stored.length > 0;
+  let isReplaying = stored.length > 0;
   const interruptions = new Set<Interruption['kind']>();
   const isLost = (): boolean => interruptions.has('lost');
   const interrupt = (kind: Interruption['kind']): void => {
@@ -133,59 +133,59 @@ export function live(
   };
   const watch = new DatabaseWatch((interruption) => {
     interrupt(interruption.kind);
-    surroundings.onInterrupted(interruption);
+    environment.onInterrupted(interruption);
   });
   const hosts = browserHosts({
     watch,
     cluster: entry.id,
     generation: entry.generation,
-    locks: surroundings.locks,
-    spawn: surroundings.spawn,
-    era: (node) => eraOf(node, commands),
+    locks: environment.locks,
+    spawn: environment.spawn,
+    era: (node) => diskEpochOf(node, commands),
     opening: () => opening,
-    onDeath: surroundings.onDeath,
+    onDeath: environment.onDeath,
   });
   let running: Conductor | null = null;
   const log = new DiskLog(entry, {
     stand: () => must(running, 'a running cluster').stand,
-    onStuck: surroundings.onStuck,
+    onStuck: environment.onStuck,
     watch,
     isLost,
   });
   const settle = () => log.settle();
-  const { mayGather, isHeavy = () => false } = surroundings;
-  const mayPart = surroundings.spawn !== null;
+  const { mayGather, isHeavy = () => false } = environment;
+  const mayPart = environment.spawn !== null;
   const placement = new HostPlacement({ hosts, log, mayGather, mayPart, isHeavy, wallMs });
-  const checkpoints = checkpointsOf(home, surroundings, { log, last: records });
+  const checkpoints = checkpointsOf(home, environment, { log, last: records });
   const ahead = new WriteAhead({
     session,
     generation: entry.generation,
     stored: stored.length,
-    onRefused: (reason) => (isLost() ? undefined : surroundings.onNotStored(reason)),
-    onBehind: (isBehind) => surroundings.onBehind(isBehind || isLost()),
+    onRefused: (reason) => (isLost() ? undefined : environment.onNotStored(reason)),
+    onBehind: (isBehind) => environment.onBehind(isBehind || isLost()),
     settle,
   });
   const options = {
-    onRecords: surroundings.onRecords,
+    onRecords: environment.onRecords,
     beforeCommand: async (timed: TimedCommand, index: number): Promise<void> => {
       commands[index] = timed;
-      if (!again) await ahead.command(timed, index);
+      if (!isReplaying) await ahead.command(timed, index);
     },
     betweenWindows: (conductor: Conductor) => {
       if (opening) return null;
-      if (isLost()) return surroundings.room();
+      if (isLost()) return environment.room();
       if (interruptions.has('upgrade')) throw new LogRefused();
       return (
-        checkpoints.note(conductor, surroundings.rushes?.()) ??
+        checkpoints.note(conductor, environment.rushes?.()) ??
         placement.note(conductor) ??
-        surroundings.room()
+        environment.room()
       );
     },
   };
   /** Ends the replay. Commands so far are already stored, and later ones are new. */
   const goOn = (done: readonly TimedCommand[]): void => {
     commands.length = done.length;
-    again = false;
+    isReplaying = false;
   };
   /** The databases hold these images, because they were just written or compared. */
   const knowDisks = (disks: NamedDisks): void => {
@@ -221,7 +221,10 @@ export function live(
 }
 
 /** Runs a start function. If it fails, stops the nodes that it has already started. */
-export async function starting(parts: Live, start: () => Promise<Conductor>): Promise<LiveCluster> {
+export async function starting(
+  parts: ClusterParts,
+  start: () => Promise<Conductor>,
+): Promise<LiveCluster> {
   try {
     const cluster = await parts.start(await start());
     cluster.noteClock(true);
@@ -235,7 +238,7 @@ export async function starting(parts: Live, start: () => Promise<Conductor>): Pr
 }
 
 /** Waits for a cluster to start, then runs `complete` on it. Stops the cluster if that fails. */
-export async function whole(
+export async function finishStartup(
   starting: Promise<LiveCluster>,
   complete: (live: LiveCluster) => Promise<void>,
 ): Promise<LiveCluster> {
@@ -251,34 +254,34 @@ export async function whole(
 
 /** Starts a cluster at time zero, stored or in memory, on empty disks or those that its recording begins with. */
 export async function startAtBeginning(
-  home: Home | null,
-  plan: Plan,
-  surroundings: Surroundings,
+  home: StoredCluster | null,
+  plan: ClusterStart,
+  environment: ClusterEnv,
 ): Promise<LiveCluster> {
   const { base } = plan;
-  if (base !== undefined) surroundings.onBase(base);
+  if (base !== undefined) environment.onBase(base);
   if (home === null) {
-    const { onRecords } = surroundings;
+    const { onRecords } = environment;
     const hosts = memoryHosts({ images: base ?? [] });
-    const betweenWindows = savingFrom(hosts, surroundings);
+    const betweenWindows = savepointHook(hosts, environment);
     return inMemory(await Conductor.start({ ...plan, hosts, onRecords, betweenWindows }));
   }
   const { id, generation } = home.entry;
   for (const [node, image] of base ?? []) await fillDisk(diskName(id, generation, node), image);
   const recording = { format: RECORDING_FORMAT, ...plan } as const;
-  await home.session.begin(generation, { recording, build: surroundings.build });
-  const parts = live(home, surroundings, []);
+  await home.session.begin(generation, { recording, build: environment.build });
+  const parts = live(home, environment, []);
   return starting(parts, () => Conductor.start({ ...plan, ...parts.options, hosts: parts.hosts }));
 }
 
 /** Starts a new cluster, and silently runs its opening. */
 export async function startNew(
-  home: Home | null,
-  plan: Plan,
-  surroundings: Surroundings,
+  home: StoredCluster | null,
+  plan: ClusterStart,
+  environment: ClusterEnv,
   opening: Opening = 'empty',
 ): Promise<LiveCluster> {
-  const cluster = await startAtBeginning(home, plan, surroundings);
+  const cluster = await startAtBeginning(home, plan, environment);
   await runOpening(cluster.conductor, opening);
   cluster.noteClock(true);
   return cluster;
@@ -288,8 +291,8 @@ export async function startNew(
  * Takes savepoints of a conductor that runs in memory. Unless `soon` is set, it first runs as far as two checkpoints may
  * be apart, so that a short replay does not wait for any.
  */
-export function savingFrom(hosts: MemoryHosts, surroundings: Surroundings, soon = true) {
-  const { savepoints, followers, checkpointEvery: every, wallMs } = surroundings;
+export function savepointHook(hosts: MemoryHosts, environment: ClusterEnv, soon = true) {
+  const { savepoints, followers, checkpointEvery: every, wallMs } = environment;
   const last = (savepoints.newest?.records ?? 0) + (soon ? 0 : every);
   const schedule = new CheckpointSchedule({ last, every, wallMs });
   const take = (conductor: Conductor): Promise<void> =>
@@ -315,28 +318,28 @@ export const inMemory = (conductor: Conductor): LiveCluster => ({
  * result before anything is stored, and may reject it by throwing.
  */
 export async function startFromRecording(
-  home: Home | null,
+  home: StoredCluster | null,
   recording: Recording,
-  surroundings: Surroundings,
-  onRun: (rebased: Rebased) => void = () => undefined,
+  environment: ClusterEnv,
+  onRun: (rebased: RebaseResult) => void = () => undefined,
 ): Promise<LiveCluster> {
   const { base } = recording;
   const memory = memoryHosts({ images: base ?? [] });
-  if (base !== undefined) surroundings.onBase(base);
-  const { onRecords } = surroundings;
+  if (base !== undefined) environment.onBase(base);
+  const { onRecords } = environment;
   const of = recording.end?.at ?? 0;
   const onProgress = ({ at }: { at: Micros }): Promise<void> =>
-    surroundings.onProgress('opened', Math.min(at, of), of);
+    environment.onProgress('opened', Math.min(at, of), of);
   const rebased = await rebase(recording, null, {
     hosts: memory,
     onRecords,
     onProgress,
-    betweenWindows: savingFrom(memory, surroundings),
+    betweenWindows: savepointHook(memory, environment),
   });
   onRun(rebased);
   const { conductor } = rebased;
   if (home === null) return inMemory(conductor);
-  return storeAndGoOn(home, { conductor, hosts: memory }, surroundings);
+  return storeAndResume(home, { conductor, hosts: memory }, environment);
 }
 
 interface Replayed {
@@ -345,23 +348,23 @@ interface Replayed {
 }
 
 /** Continues in memory with a copy of a replayed cluster, whose records now go to this environment. */
-export async function goOnInMemory(
+export async function resumeInMemory(
   { conductor, hosts: memory }: Replayed,
-  surroundings: Surroundings,
+  environment: ClusterEnv,
 ): Promise<LiveCluster> {
   const hosts = memoryHosts({ images: memory.images() });
   const options = {
     ...planOf(conductor.recording()),
     hosts,
-    onRecords: surroundings.onRecords,
-    betweenWindows: savingFrom(hosts, surroundings),
+    onRecords: environment.onRecords,
+    betweenWindows: savepointHook(hosts, environment),
   };
   const saved = clonePlain(await conductor.save());
   return inMemory(await Conductor.load(options, saved, conductor.commands));
 }
 
 export function storeRecording(
-  { entry, session }: Home,
+  { entry, session }: StoredCluster,
   conductor: Conductor,
   build: string,
 ): Promise<void> {
@@ -370,27 +373,27 @@ export function storeRecording(
 }
 
 /** Stores the recording and disks of a cluster that ran in memory, and continues on those databases. */
-export async function storeAndGoOn(
-  home: Home,
+export async function storeAndResume(
+  home: StoredCluster,
   { conductor, hosts: memory }: Replayed,
-  surroundings: Surroundings,
+  environment: ClusterEnv,
 ): Promise<LiveCluster> {
-  await storeRecording(home, conductor, surroundings.build);
+  await storeRecording(home, conductor, environment.build);
   const disks = disksByName(home, conductor, memory.images());
-  await fillDisks(disks, surroundings.onFilling);
-  return goOnStored(home, { conductor, disks }, surroundings);
+  await fillDisks(disks, environment.onFilling);
+  return resumeStored(home, { conductor, disks }, environment);
 }
 
 /** Continues a cluster that ran in memory, on databases that already hold its recording and these disks. */
-export async function goOnStored(
-  home: Home,
+export async function resumeStored(
+  home: StoredCluster,
   { conductor, disks }: { readonly conductor: Conductor; readonly disks: NamedDisks },
-  surroundings: Surroundings,
+  environment: ClusterEnv,
 ): Promise<LiveCluster> {
   const plan = planOf(conductor.recording());
   const commands = [...conductor.commands];
   const saved = await conductor.save();
-  const parts = live(home, surroundings, commands);
+  const parts = live(home, environment, commands);
   parts.goOn(commands);
   parts.knowDisks(disks);
   return starting(parts, () =>

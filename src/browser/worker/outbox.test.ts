@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { JournalRecord } from '../../sim/record.ts';
-import { Outbox } from './outbox.ts';
-import type { News } from '../protocol/protocol.ts';
+import { RecordOutbox } from './outbox.ts';
+import type { ConductorEvent } from '../protocol/protocol.ts';
 
 const record = (n: number): JournalRecord => ({
   n,
@@ -14,9 +14,9 @@ const record = (n: number): JournalRecord => ({
 function setUp() {
   let wall = 0;
   const posted: string[] = [];
-  const say = (news: News) =>
+  const say = (news: ConductorEvent) =>
     posted.push(news.news === 'records' ? `${news.batch.length}@${news.reached}` : news.news);
-  const outbox = new Outbox(say, () => wall);
+  const outbox = new RecordOutbox(say, () => wall);
   return { outbox, posted, wait: (ms: number) => void (wall += ms) };
 }
 
@@ -71,9 +71,9 @@ test('nothing leaves before it is stored, and everything in its order', async ()
   await Promise.resolve();
   expect(posted).toEqual([]);
   store();
-  await outbox.told;
+  await outbox.sent;
   expect(posted).toEqual(['1@10', '2@30']);
-  expect(outbox.told).toBeNull();
+  expect(outbox.sent).toBeNull();
 });
 
 test('time waits for a page that is far behind, until it has caught up', async () => {
@@ -90,7 +90,7 @@ test('time waits for a page that is far behind, until it has caught up', async (
 test('the page hears when a call turns out long, and when it is over', () => {
   let wall = 0;
   const rushes: unknown[] = [];
-  const outbox = new Outbox(
+  const outbox = new RecordOutbox(
     (news) => news.news === 'records' && rushes.push(news.rushes),
     () => (wall += 40),
   );

@@ -4,16 +4,16 @@
 import type { World } from '../../projections/state/world.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import type { News } from '../protocol/protocol.ts';
+import type { ConductorEvent } from '../protocol/protocol.ts';
 
 const EVERY_MS = 66;
 /** The maximum batch size, which keeps each message quick for the page to process. */
-const LONGEST = 5000;
+const MAX_BATCH = 5000;
 /** With more records than this in flight, time waits for the page. Otherwise gigabytes of them could accumulate. */
 const UNREAD_MAX = 40_000;
 
-export class Outbox {
-  readonly #post: (news: News) => void;
+export class RecordOutbox {
+  readonly #post: (news: ConductorEvent) => void;
   readonly #wallMs: () => number;
   #batch: JournalRecord[] = [];
   #reached: Micros | null = null;
@@ -24,14 +24,14 @@ export class Outbox {
   /** Resolves once everything so far is stored. Returns null if it already is. */
   settle: () => Promise<void> | null = () => null;
   /** Resolves once everything that was flushed has been sent. Null if it already has. */
-  told: Promise<void> | null = null;
-  readonly #waiting = new Set<News>();
+  sent: Promise<void> | null = null;
+  readonly #waiting = new Set<ConductorEvent>();
   #unread = 0;
   /** Backpressure applies only after the page has acknowledged records at least once. */
   #reports = false;
   readonly #held: (() => void)[] = [];
 
-  constructor(post: (news: News) => void, wallMs: () => number) {
+  constructor(post: (news: ConductorEvent) => void, wallMs: () => number) {
     this.#post = (news) => {
       if (news.news === 'records') this.#unread += news.batch.length;
       post(news);
@@ -49,7 +49,7 @@ export class Outbox {
     this.#batch = [];
     this.#reached = null;
     this.#rushes = false;
-    this.told = null;
+    this.sent = null;
     this.#waiting.clear();
     this.#post({ news: 'reset', begin, ...(shared !== undefined && { shared }) });
   }
@@ -74,7 +74,7 @@ export class Outbox {
     for (const record of records) this.#batch.push(record);
     const late = !waitsForEnd && now - this.#begunMs >= EVERY_MS;
     const last = this.#batch.at(-1);
-    if (last === undefined || (!late && this.#batch.length < LONGEST)) return;
+    if (last === undefined || (!late && this.#batch.length < MAX_BATCH)) return;
     this.#send(last.at, true);
   }
 
@@ -89,19 +89,19 @@ export class Outbox {
     this.#reached = Math.max(reached, this.#reached ?? 0);
     this.#batch = [];
     this.#rushes = rushes;
-    const news: News = { news: 'records', batch, reached: this.#reached, rushes };
+    const news: ConductorEvent = { news: 'records', batch, reached: this.#reached, rushes };
     const settled = this.settle();
-    if (settled === null && this.told === null) return this.#post(news);
-    const told = Promise.all([this.told, settled]).then(
+    if (settled === null && this.sent === null) return this.#post(news);
+    const told = Promise.all([this.sent, settled]).then(
       () => {
         // After a reset, the batch belongs to the previous history and is dropped.
         if (this.#waiting.delete(news)) this.#post(news);
-        if (this.told === told) this.told = null;
+        if (this.sent === told) this.sent = null;
       },
       // The records could not be stored, so they are treated as if they never happened.
       () => undefined,
     );
     this.#waiting.add(news);
-    this.told = told;
+    this.sent = told;
   }
 }

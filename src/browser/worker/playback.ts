@@ -2,13 +2,19 @@
 // rebase would choose, and time stops at its end.
 
 import type { Conductor } from '../../sim/conductor.ts';
-import { isBefore } from '../../sim/key.ts';
-import { arriveAt, keyAt, type Dropped, type Place, type Fitted } from '../../sim/rebase.ts';
+import { isBefore } from '../../sim/input-key.ts';
+import {
+  arriveAt,
+  keyAt,
+  type DroppedCommand,
+  type HistoryPosition,
+  type RebaseCheck,
+} from '../../sim/rebase.ts';
 import type { Recording } from '../../sim/recording.ts';
 import type { Micros } from '../../tikv/ids.ts';
 
 /** Called at the end of the recording, with how well it replayed. */
-type OnEnd = (result: Fitted) => Promise<void>;
+type OnEnd = (result: RebaseCheck) => Promise<void>;
 
 type Played = Pick<Recording, 'commands' | 'end'>;
 
@@ -16,7 +22,7 @@ export class Playback {
   #conductor: Conductor;
   readonly #recording: Played;
   readonly #onEnd: OnEnd | undefined;
-  readonly #dropped: Dropped[] = [];
+  readonly #dropped: DroppedCommand[] = [];
   #fits = true;
   #given = 0;
 
@@ -59,20 +65,20 @@ export class Playback {
     return this.#next() === null;
   }
 
-  #next(): Place | null {
+  #next(): HistoryPosition | null {
     const { commands, end } = this.#recording;
     return this.#given > commands.length ? null : (commands[this.#given] ?? end);
   }
 
   /** Issues the next command, or ends the playback. Every input before it has already run. */
-  async #take(place: Place): Promise<void> {
+  async #take(place: HistoryPosition): Promise<void> {
     const conductor = this.#conductor;
     if (!arriveAt(conductor, place)) this.#fits = false;
     const index = this.#given++;
     const { command, mark } = this.#recording.commands[index] ?? {};
     if (command === undefined)
       return this.#onEnd?.({ hash: conductor.hash(), dropped: this.#dropped, fits: this.#fits });
-    const given = await conductor.give(command, { mark });
-    if (!given.ok) this.#dropped.push({ index, at: place.at, command, refusal: given.refusal });
+    const result = await conductor.give(command, { mark });
+    if (!result.ok) this.#dropped.push({ index, at: place.at, command, refusal: result.refusal });
   }
 }

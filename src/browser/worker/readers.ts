@@ -1,7 +1,7 @@
 // Bundles everything that reads the journal in the conductor's thread: the lab, the activity tracker and the judges. Each
 // running history has its own set.
 
-import type { LabCore } from '../../lab/lab-core.ts';
+import type { LabCore } from '../../lab/core/lab-core.ts';
 import { keepWorld } from '../../projections/state/copy-on-write.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros } from '../../tikv/ids.ts';
@@ -11,13 +11,13 @@ import type { Judging } from './judging.ts';
 import type { Savepoints } from './savepoints.ts';
 
 /** The readers' state, as saved in a checkpoint. */
-export interface Known {
+export interface ReadersState {
   readonly lab: ReturnType<LabCore['save']>;
   readonly underWay: Micros;
   readonly judging: ReturnType<Judging['save']>;
 }
 
-export class Readers implements JournalReaders<Known> {
+export class Readers implements JournalReaders<ReadersState> {
   readonly lab: LabCore;
   readonly underWay = new Activity();
   readonly judging: Judging;
@@ -38,7 +38,7 @@ export class Readers implements JournalReaders<Known> {
   }
 
   /** The world is most of the state, and shares its unchanged parts with other savepoints. */
-  save(): Known {
+  save(): ReadersState {
     return {
       lab: { ...this.lab.save(), world: keepWorld(this.lab.world) },
       underWay: this.underWay.save(),
@@ -46,11 +46,11 @@ export class Readers implements JournalReaders<Known> {
     };
   }
 
-  load(known: Known): void {
-    this.lab.load(known.lab);
+  load(state: ReadersState): void {
+    this.lab.load(state.lab);
     // From here on, the lab copies each part before it changes it.
     keepWorld(this.lab.world);
-    this.underWay.load(known.underWay);
-    this.judging.load(structuredClone(known.judging));
+    this.underWay.load(state.underWay);
+    this.judging.load(structuredClone(state.judging));
   }
 }

@@ -7,7 +7,7 @@ import 'fake-indexeddb/auto';
 import { openDB } from 'idb';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { runLine } from '../../lab/run-line.ts';
-import { linkToPast } from '../../lab/links.ts';
+import { linkToPast } from '../../lab/core/create-link.ts';
 import { readLink } from '../../lab/recording/moment-link.ts';
 import { readRecording } from '../../lab/recording/recording-format.ts';
 import { rebase } from '../../sim/rebase.ts';
@@ -15,7 +15,7 @@ import type { JournalRecord } from '../../sim/record.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { challengesNamed, graded, markerOf } from '../../testing/fixtures/graded.ts';
 import { replayProblem } from '../../storm/run/replays.ts';
-import { skippingRoom } from '../../testing/harness/fakes/room-of.ts';
+import { replaySkippingCluster } from '../../testing/harness/fakes/test-running-cluster.ts';
 import { openTab, restoreDatabases } from '../../testing/release/stored-cluster.ts';
 import { accepted, storedBy } from '../../testing/release/testdata.ts';
 import { ORIGINAL } from '../protocol/session-types.ts';
@@ -129,7 +129,7 @@ test('a stored cluster comes back with its faults, its history and its link', as
 
 test('whoever skips the replay keeps the faults, and can replay the history later', async () => {
   await restore();
-  const tab = await openTab(skippingRoom());
+  const tab = await openTab(replaySkippingCluster());
   expect(tab.room.state.notices).toMatchObject([{ kind: 'history-begins-anew', why: 'skipped' }]);
   await expectAsItWas(tab);
   // Starting over, however often, deletes no history that has anything in it.

@@ -3,17 +3,17 @@
 // the tab closes before that, the next tab replays that history into new databases (unfinished-move.ts). Every release
 // does so, without needing the half-written ones.
 
-import type { WithShelf } from '../../lab/histories/shelf.ts';
+import type { WithStorage } from '../../lab/histories/history-storage.ts';
 import type { Conductor } from '../../sim/conductor.ts';
-import type { Home } from '../storage/cluster-list.ts';
+import type { StoredCluster } from '../storage/cluster-list.ts';
 import { changesBetween } from '../storage/disk-changes.ts';
 import { replaceLog } from '../storage/disk-log.ts';
 import { readDisk } from '../storage/disks.ts';
 import { changeDisks, countRows, type NamedDisks } from '../storage/fill-disks.ts';
 import type { DiskWrites } from '../storage/idb-disk.ts';
 import { clearGeneration } from './generations.ts';
-import { reassignGeneration } from './kept-histories.ts';
-import { storeRecording, type Surroundings } from './live-cluster.ts';
+import { reassignGeneration } from './saved-histories.ts';
+import { storeRecording, type ClusterEnv } from './live-cluster.ts';
 
 /** With fewer rows than this, rewriting all of them is fast enough. */
 const FEW_ROWS = 1000;
@@ -41,10 +41,10 @@ export async function planReuse(disks: NamedDisks): Promise<Reuse | null> {
 
 /** Replaces a stopped generation's disks and recording with the conductor's. The caller then removes the mark. */
 export async function overwriteGeneration(
-  home: Home,
+  home: StoredCluster,
   { kept, writes }: Reuse,
-  { conductor, shelf }: { readonly conductor: Conductor; readonly shelf: WithShelf },
-  { build, onFilling }: Pick<Surroundings, 'build' | 'onFilling'>,
+  { conductor, shelf }: { readonly conductor: Conductor; readonly shelf: WithStorage },
+  { build, onFilling }: Pick<ClusterEnv, 'build' | 'onFilling'>,
 ): Promise<void> {
   const { entry } = home;
   // Otherwise the next tab could mistake the new recording for a later part of the old history.

@@ -1,7 +1,10 @@
 import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
-import { roomOf, skippingRoom } from '../../testing/harness/fakes/room-of.ts';
-import { freshPlan, type ClusterEntry, type Home } from '../storage/cluster-list.ts';
+import {
+  testRunningCluster,
+  replaySkippingCluster,
+} from '../../testing/harness/fakes/test-running-cluster.ts';
+import { freshPlan, type ClusterEntry, type StoredCluster } from '../storage/cluster-list.ts';
 import { startNew } from './live-cluster.ts';
 import { SessionDb } from '../storage/session-db.ts';
 import { databasesUnder } from '../storage/stored-rows.ts';
@@ -23,14 +26,14 @@ const disksUnder = async (prefix: string): Promise<string[]> =>
   (await databasesUnder(prefix)).filter((name) => !name.endsWith('/log'));
 
 test('skipping the history leaves the old generation as it is until the new one is complete', async () => {
-  const home: Home = { entry, session: await SessionDb.open(entry.id) };
-  const first = roomOf({ build: 'yesterday' });
+  const home: StoredCluster = { entry, session: await SessionDb.open(entry.id) };
+  const first = testRunningCluster({ build: 'yesterday' });
   await first.room.run((around) => startNew(home, freshPlan(entry), around));
   await first.room.running?.live.conductor.advance(3_000_000);
   await first.room.end();
 
   const next = { ...entry, generation: 2, last: 2 };
-  const { room, news } = skippingRoom();
+  const { room, news } = replaySkippingCluster();
   let flipped = false;
   await room.reopen(entry, home, {
     prepare: async () => ({ ...home, entry: next }),
@@ -55,7 +58,7 @@ test('skipping the history leaves the old generation as it is until the new one 
 });
 
 test('a notice is told once for the same thing, and can be dismissed', () => {
-  const { room } = roomOf({ build: 'today' });
+  const { room } = testRunningCluster({ build: 'today' });
   room.notice({ kind: 'node-died', node: 's1', reason: 'a' });
   room.notice({ kind: 'node-died', node: 's1', reason: 'b' });
   room.notice({ kind: 'node-died', node: 's2', reason: 'c' });

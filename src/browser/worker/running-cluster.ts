@@ -1,44 +1,44 @@
 // Owns the cluster that runs in this thread, and the state that the page shows for it. Each time a cluster is opened it
 // gets a new lab and journal, and closing it has the same effect as closing the tab. (determinism.md#reloads-and-crashes)
 
-import { LabCore, type Linking } from '../../lab/lab-core.ts';
-import { misfitWords } from '../../projections/topics/commands/refusal-words.ts';
+import { LabCore, type LinkProgress } from '../../lab/core/lab-core.ts';
+import { mismatchWords } from '../../projections/topics/commands/refusal-words.ts';
 import { isHeavy } from '../../projections/topics/traffic/loads.ts';
-import type { Rebased } from '../../sim/rebase.ts';
+import type { RebaseResult } from '../../sim/rebase.ts';
 import { ReplayRefused } from '../../sim/replay.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { checkpointBefore } from '../storage/checkpoints.ts';
-import { freshPlan, type ClusterEntry, type Home } from '../storage/cluster-list.ts';
+import { freshPlan, type ClusterEntry, type StoredCluster } from '../storage/cluster-list.ts';
 import { LogRefused, redoLog } from '../storage/disk-log.ts';
 import { readStored, recordingOf } from './generations.ts';
 import { CannotStart, type NodeThread } from '../hosts/hosts.ts';
 import {
   startFromRecording,
   startNew,
-  whole,
+  finishStartup,
   type LiveCluster,
-  type Surroundings,
+  type ClusterEnv,
 } from './live-cluster.ts';
-import type { Found, Left } from './start-again.ts';
-import type * as soonCode from './soon-code.ts';
+import type { ReloadState, ParkedPosition } from './restart-cluster.ts';
+import type * as soonCode from './deferred-code.ts';
 import { Judging } from './judging.ts';
 import type { Locks } from '../storage/locks.ts';
-import { Outbox } from './outbox.ts';
+import { RecordOutbox } from './outbox.ts';
 import type { Playback } from './playback.ts';
-import { STARTING, type EngineState, type News } from '../protocol/protocol.ts';
+import { STARTING, type EngineState, type ConductorEvent } from '../protocol/protocol.ts';
 import type { StoredSession } from '../storage/session-db.ts';
-import type { NewHistory, Notice, Rerun } from '../protocol/session-types.ts';
-import { DamagedData, isQuotaExceeded, reasonOf } from '../protocol/stored.ts';
-import { Readers, type Known } from './readers.ts';
-import type { Rehearsal } from './rehearsal.ts';
+import type { NewHistoryReason, Notice, RerunKind } from '../protocol/session-types.ts';
+import { DamagedData, isQuotaExceeded, reasonOf } from '../protocol/open-database.ts';
+import { Readers, type ReadersState } from './readers.ts';
+import type { BackgroundReplay } from './background-replay.ts';
 import { Savepoints } from './savepoints.ts';
 import { must } from '../../base/assert.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { RerunEnded } from './switch-refusals.ts';
-import { goLive, type Running } from './running.ts';
+import { goLive, type ActiveCluster } from './active-cluster.ts';
 
 export interface EngineOptions {
-  readonly post: (news: News) => void;
+  readonly post: (news: ConductorEvent) => void;
   readonly locks: Locks;
   readonly loom: string;
   readonly build: string;
@@ -54,7 +54,7 @@ export interface EngineOptions {
  * is called.
  */
 export interface NextGeneration {
-  readonly prepare: () => Promise<Home>;
+  readonly prepare: () => Promise<StoredCluster>;
   readonly flip: () => Promise<void>;
 }
 
@@ -67,21 +67,21 @@ type NoticeFacts = Notice extends infer Each
 const PROGRESS_EVERY_MS = 80;
 
 export class RunningCluster {
-  readonly outbox: Outbox;
+  readonly outbox: RecordOutbox;
   /** Creates workers for nodes. If null, nodes run in this thread. */
   spawn: (() => NodeThread) | null = null;
   /** Whether nodes may run together in this thread at high speed. */
   mayGather = true;
   /** New clusters begin in this edition, and older ones are upgraded to it. */
   edition = NEWEST_EDITION;
-  running: Running | null = null;
+  running: ActiveCluster | null = null;
   /** Executes console lines about histories, for every lab in this thread. */
   historyLines: LabCore['histories'] = null;
-  onInterrupted: Surroundings['onInterrupted'] = () => undefined;
+  onInterrupted: ClusterEnv['onInterrupted'] = () => undefined;
   /** The deferred code, or null until it has loaded. */
   soon: typeof soonCode | null = null;
   /** The position at which each parked cluster was left, by id. The rest of its state is in its databases. */
-  readonly left = new Map<string, Left & Pick<ClusterEntry, 'generation'>>();
+  readonly left = new Map<string, ParkedPosition & Pick<ClusterEntry, 'generation'>>();
   #state = STARTING;
   #notices = 0;
   #rerunEnds: RerunEnded | null = null;
@@ -91,7 +91,7 @@ export class RunningCluster {
 
   constructor(options: EngineOptions) {
     this.#options = options;
-    this.outbox = new Outbox(options.post, options.wallMs);
+    this.outbox = new RecordOutbox(options.post, options.wallMs);
     this.outbox.settle = () => this.running?.live.settle() ?? null;
   }
 
@@ -121,10 +121,10 @@ export class RunningCluster {
   }
 
   /** Resolves once the page has everything up to now, or is null if it already has. Rejects if that cannot be stored. */
-  told(): Promise<unknown> | null {
+  sent(): Promise<unknown> | null {
     const settled = this.running?.live.settle() ?? null;
-    const { told } = this.outbox;
-    return settled === null && told === null ? null : Promise.all([settled, told]);
+    const { sent } = this.outbox;
+    return settled === null && sent === null ? null : Promise.all([settled, sent]);
   }
 
   /** Takes a checkpoint after a long call has postponed them, so that the next reload stays fast. */
@@ -143,7 +143,7 @@ export class RunningCluster {
   }
 
   async loadSoon(): Promise<typeof soonCode> {
-    return (this.soon ??= await import('./soon-code.ts'));
+    return (this.soon ??= await import('./deferred-code.ts'));
   }
 
   /**
@@ -151,7 +151,7 @@ export class RunningCluster {
    * Throws what `start` throws.
    */
   async run(
-    start: (surroundings: Surroundings) => Promise<LiveCluster>,
+    start: (surroundings: ClusterEnv) => Promise<LiveCluster>,
     follow: (live: LiveCluster) => Playback | null = () => null,
   ): Promise<void> {
     await this.loadSoon();
@@ -160,7 +160,7 @@ export class RunningCluster {
 
   /** Like `run`, for the first screen's cluster, which does not wait for the judges' code. */
   async runAtOnce(
-    start: (surroundings: Surroundings) => Promise<LiveCluster>,
+    start: (surroundings: ClusterEnv) => Promise<LiveCluster>,
     follow: (live: LiveCluster) => Playback | null = () => null,
   ): Promise<void> {
     const readers = this.newReaders(new Savepoints());
@@ -172,7 +172,7 @@ export class RunningCluster {
   }
 
   /** Switches to a history that was replayed in the background. The caller must stop the previous one. */
-  enter({ readers, shared, handOver }: Rehearsal, live: LiveCluster): Running {
+  enter({ readers, shared, handOver }: BackgroundReplay, live: LiveCluster): ActiveCluster {
     this.running?.lab.cancel();
     this.running?.shown?.end();
     this.running = null;
@@ -190,7 +190,7 @@ export class RunningCluster {
     for (const notice of this.#state.notices) if ('divergence' in notice) this.dismiss(notice.id);
   }
 
-  #goOn(readers: Readers, live: LiveCluster, playback: Playback | null): Running {
+  #goOn(readers: Readers, live: LiveCluster, playback: Playback | null): ActiveCluster {
     const { lab, underWay, judging, savepoints } = readers;
     const running = {
       lab,
@@ -218,9 +218,9 @@ export class RunningCluster {
   /** Creates a fresh lab and judges. */
   newReaders(savepoints: Savepoints): Readers {
     const { loom, build } = this.#options;
-    const toldSeldom = this.#seldom();
-    const onLinking = async (linking: Linking | null): Promise<void> => {
-      if (linking !== null) return toldSeldom(() => this.set({ linking }));
+    const reportThrottled = this.#seldom();
+    const onLinking = async (linking: LinkProgress | null): Promise<void> => {
+      if (linking !== null) return reportThrottled(() => this.set({ linking }));
       return this.set({ linking });
     };
     const parts = () => must(this.soon, 'the code for conditions');
@@ -232,17 +232,17 @@ export class RunningCluster {
 
   /** Shows the progress of a replay once it has run for `quietMs`, and throws RerunEnded if the user cancels it. */
   progress(quietMs = 0) {
-    const toldSeldom = this.#seldom(quietMs);
-    return async (done: Micros, of: Micros, whose: Rerun = 'opened'): Promise<void> => {
+    const reportThrottled = this.#seldom(quietMs);
+    return async (done: Micros, of: Micros, whose: RerunKind = 'opened'): Promise<void> => {
       await this.outbox.room();
-      await toldSeldom(() => this.set({ phase: { name: 'rerunning', whose, done, of } }));
+      await reportThrottled(() => this.set({ phase: { name: 'rerunning', whose, done, of } }));
       const ended = this.#rerunEnds;
       this.#rerunEnds = null;
       if (ended !== null) throw ended;
     };
   }
 
-  surroundings(readers: Readers): Surroundings {
+  surroundings(readers: Readers): ClusterEnv {
     const { lab, judging, savepoints } = readers;
     const { locks, build, engine, wallMs, checkpointEvery } = this.#options;
     const progress = this.progress();
@@ -269,7 +269,7 @@ export class RunningCluster {
       followers: {
         save: () => readers.save(),
         // The page gets its initial world from the lab.
-        load: (known: Known) => {
+        load: (known: ReadersState) => {
           readers.load(known);
           this.outbox.reset(lab.world);
           this.set({ violations: judging.violations });
@@ -294,25 +294,25 @@ export class RunningCluster {
   }
 
   /** Returns a throttled progress reporter for long work. It also yields, so that the page's calls are answered meanwhile. */
-  #seldom(quietMs = 0): (tell: () => void) => Promise<void> {
+  #seldom(quietMs = 0): (report: () => void) => Promise<void> {
     const { wallMs } = this.#options;
-    let toldMs = wallMs() + quietMs;
-    return async (tell) => {
-      if (wallMs() - toldMs < PROGRESS_EVERY_MS) return;
-      tell();
+    let reportedMs = wallMs() + quietMs;
+    return async (report) => {
+      if (wallMs() - reportedMs < PROGRESS_EVERY_MS) return;
+      report();
       await new Promise((later) => setTimeout(later));
-      toldMs = wallMs();
+      reportedMs = wallMs();
     };
   }
 
   /** An invariant is violated, so every wait ends. The page gets the violation after the records that prove it. */
-  #judged({ lab, judging }: Pick<Running, 'lab' | 'judging'>): void {
+  #judged({ lab, judging }: Pick<ActiveCluster, 'lab' | 'judging'>): void {
     lab.cancel();
     this.outbox.flush(lab.world.at);
     const { violations } = judging;
-    const told = this.told();
-    if (told === null) return this.set({ violations });
-    told
+    const sent = this.sent();
+    if (sent === null) return this.set({ violations });
+    sent
       .then(() => judging === this.running?.judging && this.set({ violations }))
       .catch(() => undefined);
   }
@@ -355,7 +355,7 @@ export class RunningCluster {
   }
 
   /** Stops a cluster that the page no longer shows. */
-  async stop(running: Running): Promise<void> {
+  async stop(running: ActiveCluster): Promise<void> {
     running.lab.cancel();
     running.shown?.end();
     running.live.leave();
@@ -374,9 +374,19 @@ export class RunningCluster {
    * Continues a stored cluster. If its history cannot be replayed, continues from its disks in a new generation. Throws
    * DamagedData if a newer Loom wrote it, CannotStart, or RerunEnded.
    */
-  async reopen(entry: ClusterEntry, home: Home, anew: NextGeneration): Promise<void> {
-    const { dataOn, disksOf, lostAmong, startFromDisks, withoutRecording, withPd } =
-      await this.loadSoon();
+  async reopen(
+    entry: ClusterEntry,
+    home: StoredCluster,
+    nextGeneration: NextGeneration,
+  ): Promise<void> {
+    const {
+      availableData,
+      disksOf,
+      lostDisksOf,
+      startFromDisks,
+      withoutRecording,
+      withRecoveredPd,
+    } = await this.loadSoon();
     const read = await readStored(home);
     const known = read.ok
       ? read.stored
@@ -394,16 +404,16 @@ export class RunningCluster {
     if (ended === null) return;
     // The old history is saved, so extend its clock to the end of its log.
     if (read.ok) await home.session.clock(home.entry.generation, stored.clock);
-    const disks = withPd(found.disks);
-    const lost = lostAmong(disks);
-    const data = dataOn(disks);
-    const gone = lostAmong(found.disks);
-    if (data !== 'all' && read.ok && (await this.#fromHistory(stored, anew)))
+    const disks = withRecoveredPd(found.disks);
+    const lost = lostDisksOf(disks);
+    const data = availableData(disks);
+    const gone = lostDisksOf(found.disks);
+    if (data !== 'all' && read.ok && (await this.#fromHistory(stored, nextGeneration)))
       return this.notice({ kind: 'disks-restored', nodes: gone });
-    await this.#anew(anew, (next, around) =>
+    await this.#anew(nextGeneration, (next, environment) =>
       data === 'none'
-        ? startNew(next, freshPlan(entry, this.edition), around)
-        : startFromDisks(next, { stored, disks }, around),
+        ? startNew(next, freshPlan(entry, this.edition), environment)
+        : startFromDisks(next, { stored, disks }, environment),
     );
     const restored = gone.filter((node) => !lost.includes(node));
     if (restored.length > 0) this.notice({ kind: 'disks-restored', nodes: restored });
@@ -413,23 +423,23 @@ export class RunningCluster {
 
   async #anew(
     { prepare, flip }: NextGeneration,
-    start: (next: Home, around: Surroundings) => Promise<LiveCluster>,
+    start: (next: StoredCluster, environment: ClusterEnv) => Promise<LiveCluster>,
   ): Promise<void> {
     const next = await prepare();
-    await this.run((around) => whole(start(next, around), flip));
+    await this.run((environment) => finishStartup(start(next, environment), flip));
   }
 
   /** Tries to recover data that the disks alone cannot provide, by replaying the whole history. */
-  async #fromHistory(stored: StoredSession, anew: NextGeneration): Promise<boolean> {
+  async #fromHistory(stored: StoredSession, nextGeneration: NextGeneration): Promise<boolean> {
     const { divergenceOf } = await this.loadSoon();
     const recording = recordingOf(stored);
-    const mustFit = (rebased: Rebased): void => {
+    const mustFit = (rebased: RebaseResult): void => {
       if (divergenceOf(rebased, null) !== null)
         throw new ReplayRefused({ kind: 'history-differs' });
     };
     try {
-      await this.#anew(anew, (next, around) =>
-        startFromRecording(next, recording, around, mustFit),
+      await this.#anew(nextGeneration, (next, environment) =>
+        startFromRecording(next, recording, environment, mustFit),
       );
       return true;
     } catch (error) {
@@ -440,22 +450,22 @@ export class RunningCluster {
 
   /** Resumes the stored history. Returns null on success, or else the reason why it failed. */
   async #again(
-    home: Home,
-    found: Found,
-  ): Promise<{ readonly why: NewHistory; readonly reason: string | null } | null> {
-    const { isAsLeft, startAgain } = await this.loadSoon();
+    home: StoredCluster,
+    found: ReloadState,
+  ): Promise<{ readonly why: NewHistoryReason; readonly reason: string | null } | null> {
+    const { isUnchangedSinceParked, restartCluster } = await this.loadSoon();
     const { stored, checkpoint } = found;
     const { build } = this.#options;
     let reason = '';
     // If a replay from the checkpoint does not match the disks, a replay of the whole history still may.
-    const ways: Partial<Found>[] = checkpoint === null ? [{}] : [{ checkpoint }, {}];
+    const attempts: Partial<ReloadState>[] = checkpoint === null ? [{}] : [{ checkpoint }, {}];
     const left = this.left.get(home.entry.id);
-    if (left?.generation === home.entry.generation && isAsLeft(found, left))
-      ways.unshift({ checkpoint, left });
-    for (const way of ways)
+    if (left?.generation === home.entry.generation && isUnchangedSinceParked(found, left))
+      attempts.unshift({ checkpoint, left });
+    for (const attempt of attempts)
       try {
-        await this.run((around) =>
-          startAgain(home, { ...found, checkpoint: null, ...way }, around),
+        await this.run((environment) =>
+          restartCluster(home, { ...found, checkpoint: null, ...attempt }, environment),
         );
         return null;
       } catch (error) {
@@ -465,7 +475,7 @@ export class RunningCluster {
           (kind) => error instanceof kind,
         );
         if (isFinal) throw error;
-        reason = error instanceof ReplayRefused ? misfitWords(error.misfit) : reasonOf(error);
+        reason = error instanceof ReplayRefused ? mismatchWords(error.misfit) : reasonOf(error);
       }
     return { why: stored.head.build === build ? 'disks-differ' : 'other-build', reason };
   }

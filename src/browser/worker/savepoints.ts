@@ -13,7 +13,7 @@ export interface Savepoint extends Omit<Checkpoint, 'engine'> {
 }
 
 /** Past either limit, savepoints are thinned out. The number of disk rows is a proxy for a savepoint's size. */
-const MOST = 48;
+const POINTS_MAX = 48;
 const ROWS_MAX = 1_000_000;
 const NEAR = 4;
 
@@ -39,8 +39,8 @@ export class Savepoints {
   }
 
   /** Keeps the newest savepoints from a background replay of this same history. */
-  keepNear(rehearsed: Savepoints): void {
-    this.#near = rehearsed.#points.slice(-NEAR);
+  keepNear(replayed: Savepoints): void {
+    this.#near = replayed.#points.slice(-NEAR);
   }
 
   /** Keeps a checkpoint. Its conductor may still belong to the running cluster. */
@@ -49,7 +49,7 @@ export class Savepoints {
     if (records <= (this.newest?.records ?? -1)) return;
     points.push({ at, records, commands, disks, conductor: clonePlain(conductor), followers });
     const isFull = (): boolean =>
-      points.length > MOST || countRows(points.flatMap((point) => point.disks)) > ROWS_MAX;
+      points.length > POINTS_MAX || countRows(points.flatMap((point) => point.disks)) > ROWS_MAX;
     while (points.length > 2 && isFull()) points.splice(this.#leastNeeded(), 1);
   }
 

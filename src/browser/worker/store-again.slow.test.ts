@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { fakePage, type FakePage } from '../../testing/harness/fakes/fake-page.ts';
 import { fakeBrowser, type FakeTab } from '../../testing/harness/fakes/fake-tabs.ts';
 import type { OpenRequest } from '../protocol/protocol.ts';
-import { roomAdvice } from '../protocol/storage-advice.ts';
+import { freeSpaceAdvice } from '../protocol/storage-advice.ts';
 import { databasesUnder } from '../storage/stored-rows.ts';
 import { everyNth } from '../../testing/harness/whole-matrix.ts';
 
@@ -263,9 +263,9 @@ test.each(['clusters', 'session', 'kept', 'log', 's1', 's2'])(
 test('a cluster that waits for room can be saved, and outlasts an upgrade', async () => {
   const page = await load();
   await put(page, 'a');
-  expect(roomAdvice(page.session.state())).not.toContain('delete');
+  expect(freeSpaceAdvice(page.session.state())).not.toContain('delete');
   await page.call.create(PLAN);
-  expect(roomAdvice(page.session.state())).toContain('delete another cluster');
+  expect(freeSpaceAdvice(page.session.state())).toContain('delete another cluster');
   await put(page, 'b');
   fillStorage();
   const stuck = new Promise<void>((resolve) => {

@@ -11,21 +11,26 @@
 // error.
 
 import { assert } from '../../base/assert.ts';
-import { nextOf, type ClusterEntry } from '../storage/cluster-list.ts';
+import { nextGeneration, type ClusterEntry } from '../storage/cluster-list.ts';
 import type { SessionDb } from '../storage/session-db.ts';
 import { dropGeneration } from './generations.ts';
-import { rowsOn, storedShelf } from './kept-histories.ts';
-import { goOnInMemory, storeAndGoOn, storeRecording, whole } from './live-cluster.ts';
-import { QUIET_MS, rehearse, type Rehearsal, type Rehearser } from './rehearsal.ts';
-import { type Running, replaceLive } from './running.ts';
-import { persistently } from './persistently.ts';
+import { savedHistoryRows, storedHistories } from './saved-histories.ts';
+import { resumeInMemory, storeAndResume, storeRecording, finishStartup } from './live-cluster.ts';
+import {
+  QUIET_MS,
+  replayInBackground,
+  type BackgroundReplay,
+  type ReplayContext,
+} from './background-replay.ts';
+import { type ActiveCluster, replaceLive } from './active-cluster.ts';
+import { retryStorage } from './retry-storage.ts';
 
 /** The part of `RunningCluster` that this file needs. Importing that class would create an import cycle. */
-interface Cluster extends Rehearser {
+interface Cluster extends ReplayContext {
   notice(facts: { kind: 'storage-lost'; cluster: 'storing' }): void;
 }
 
-interface Keeping {
+interface ClusterStorage {
   readonly entry: ClusterEntry;
   /** Reopens the cluster list and the session database, and recreates them if the browser has deleted them. */
   reconnect(): Promise<SessionDb>;
@@ -39,42 +44,45 @@ interface Keeping {
  */
 export async function storeAgain(
   cluster: Cluster,
-  running: Running,
-  keeping: Keeping,
+  running: ActiveCluster,
+  storage: ClusterStorage,
 ): Promise<void> {
-  const { entry } = keeping;
-  const surroundings = cluster.surroundings(running.readers);
+  const { entry } = storage;
+  const environment = cluster.surroundings(running.readers);
   // Store the recording before the disks. It is quick to write, and is enough to restore the cluster after a reload.
   const reconnect = async (): Promise<SessionDb> => {
-    const session = await keeping.reconnect();
+    const session = await storage.reconnect();
     if (!(await session.has(entry.generation)))
-      await storeRecording({ entry, session }, running.lab.conductor, surroundings.build);
+      await storeRecording({ entry, session }, running.lab.conductor, environment.build);
     return session;
   };
   await reconnect().catch(() => undefined);
   const replayed = await replay(cluster, running);
   await running.live.stop().catch(() => undefined);
-  replaceLive(running, await goOnInMemory(replayed, surroundings));
-  await persistently(async () => {
+  replaceLive(running, await resumeInMemory(replayed, environment));
+  await retryStorage(async () => {
     const session = await reconnect();
     const canUndo = entry.aside !== null && (await session.has(entry.aside));
-    const home = { entry: { ...nextOf(entry), aside: canUndo ? entry.aside : null }, session };
+    const home = {
+      entry: { ...nextGeneration(entry), aside: canUndo ? entry.aside : null },
+      session,
+    };
     await dropGeneration(home);
-    const starting = storeAndGoOn(home, replayed, surroundings);
-    replaceLive(running, await whole(starting, () => keeping.keep(home.entry)));
+    const starting = storeAndResume(home, replayed, environment);
+    replaceLive(running, await finishStartup(starting, () => storage.keep(home.entry)));
     // If the old generation cannot be deleted now, it is deleted the next time the cluster starts over.
     await leaveGeneration(entry, session).catch(() => undefined);
   });
 }
 
-async function replay(cluster: Cluster, running: Running): Promise<Rehearsal> {
+async function replay(cluster: Cluster, running: ActiveCluster): Promise<BackgroundReplay> {
   const { conductor } = running.lab;
   const beganMs = performance.now();
   const onProgress = async (): Promise<void> => {
     if (performance.now() - beganMs > QUIET_MS)
       cluster.notice({ kind: 'storage-lost', cluster: 'storing' });
   };
-  const replayed = await rehearse(
+  const replayed = await replayInBackground(
     cluster,
     running,
     { recording: conductor.recording() },
@@ -90,9 +98,9 @@ async function replay(cluster: Cluster, running: Running): Promise<Rehearsal> {
  * already points there.
  */
 async function leaveGeneration(entry: ClusterEntry, session: SessionDb): Promise<void> {
-  const shelf = storedShelf(entry.id);
-  const rows = await rowsOn(shelf);
-  const { generation } = nextOf(entry);
+  const shelf = storedHistories(entry.id);
+  const rows = await savedHistoryRows(shelf);
+  const { generation } = nextGeneration(entry);
   const live = rows.find((row) => row.generation === entry.generation);
   if (live !== undefined && rows.every((row) => row.generation !== generation))
     await shelf('write', (open) => open.put({ ...live, generation }));

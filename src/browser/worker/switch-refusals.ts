@@ -3,10 +3,10 @@
 import { refuse } from '../../lab/recording/recording-format.ts';
 import type { Refused } from '../../lab/verbs/refusals.ts';
 import { paragraph, t } from '../../language/translate.ts';
-import { misfitWords } from '../../projections/topics/commands/refusal-words.ts';
+import { mismatchWords } from '../../projections/topics/commands/refusal-words.ts';
 import { ReplayRefused } from '../../sim/replay.ts';
-import { roomAdvice } from '../protocol/storage-advice.ts';
-import { isQuotaExceeded, reasonOf } from '../protocol/stored.ts';
+import { freeSpaceAdvice } from '../protocol/storage-advice.ts';
+import { isQuotaExceeded, reasonOf } from '../protocol/open-database.ts';
 import type { ClusterEntry } from '../storage/cluster-list.ts';
 import type { EngineState } from '../protocol/protocol.ts';
 
@@ -46,16 +46,16 @@ export const bugRefusal = (error: unknown): Refused =>
     'cannot-start',
   );
 
-export const noRoom = (state: EngineState): Refused =>
-  refuse(paragraph([t('The browser’s storage is full.'), roomAdvice(state)]), 'storage-full');
+export const storageFullRefusal = (state: EngineState): Refused =>
+  refuse(paragraph([t('The browser’s storage is full.'), freeSpaceAdvice(state)]), 'storage-full');
 
 /** Returns null unless the replay failed because the recording did not match or the user canceled it. */
 export function replayRefusal(error: unknown): Refused | null {
-  if (error instanceof ReplayRefused) return refuse(misfitWords(error.misfit), 'replay-differs');
+  if (error instanceof ReplayRefused) return refuse(mismatchWords(error.misfit), 'replay-differs');
   return error instanceof RerunEnded ? refuse(error.message, 'canceled') : null;
 }
 
 /** Converts an error to a refusal that the user can act on. Returns null if the error is a bug in Loom. */
-export function refusalOf(error: unknown, state: EngineState): Refused | null {
-  return isQuotaExceeded(error) ? noRoom(state) : replayRefusal(error);
+export function switchRefusalOf(error: unknown, state: EngineState): Refused | null {
+  return isQuotaExceeded(error) ? storageFullRefusal(state) : replayRefusal(error);
 }

@@ -2,11 +2,11 @@
 
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { below, newRng, pick, type Rng } from '../../base/rng.ts';
-import { beginAsk } from '../../lab/client/ask.ts';
+import { beginRequest } from '../../lab/client/send-request.ts';
 import { fakeBrowser, type FakeTab } from '../../testing/harness/fakes/fake-tabs.ts';
-import { roomOf } from '../../testing/harness/fakes/room-of.ts';
+import { testRunningCluster } from '../../testing/harness/fakes/test-running-cluster.ts';
 import { ClusterSwitcher } from './cluster-switcher.ts';
-import { ANSWER_MS, PATIENCE_MS } from '../storage/locks.ts';
+import { ANSWER_MS, CLAIM_TIMEOUT_MS } from '../storage/locks.ts';
 import type { RunningCluster } from './running-cluster.ts';
 
 const SEEDS = Number(process.env['LOOM_INTERLEAVINGS'] ?? 2);
@@ -20,9 +20,9 @@ afterEach(() => {
 const realTimeout = setTimeout;
 
 /** Makes a claim's timeouts a hundred times shorter, so that many answers come too late. Longer timers are unchanged. */
-function hurryClaims(): void {
+function speedUpClaims(): void {
   vi.stubGlobal('setTimeout', (work: () => void, ms = 0) =>
-    realTimeout(work, ms === ANSWER_MS || ms === PATIENCE_MS ? ms / 100 : ms),
+    realTimeout(work, ms === ANSWER_MS || ms === CLAIM_TIMEOUT_MS ? ms / 100 : ms),
   );
 }
 
@@ -41,7 +41,7 @@ class Browser {
 
   constructor(webLocks: boolean) {
     this.newTab = fakeBrowser({ webLocks });
-    hurryClaims();
+    speedUpClaims();
   }
 
   /** Called whenever the state of a page changes. */
@@ -63,7 +63,7 @@ class Page {
     this.#browser = browser;
     this.tab = browser.newTab();
     const { locks } = this.tab;
-    this.room = roomOf({ locks, post: () => browser.look() }).room;
+    this.room = testRunningCluster({ locks, post: () => browser.look() }).room;
     this.clusters = new ClusterSwitcher(this.room, locks);
     browser.pages.add(this);
   }
@@ -90,8 +90,8 @@ class Page {
     const key = `k${(this.#browser.writes += 1)}`;
     const { lab } = room.running;
     const put = { type: 'put', key, value: key } as const;
-    const answer = await lab.waits.finish(() => beginAsk(lab, put, 'c1'));
-    await room.told();
+    const answer = await lab.waits.finish(() => beginRequest(lab, put, 'c1'));
+    await room.sent();
     expect(answer).toMatchObject({ outcome: { status: 'ok' } });
     this.#browser.confirmed.get(owned)?.push(key);
   }
@@ -159,7 +159,7 @@ async function expectNothingLost(browser: Browser): Promise<void> {
     if (lab === undefined) return expect.fail(`Cluster ${id} does not open.`);
     for (const key of keys) {
       const get = { type: 'get', key, read: { type: 'lease' } } as const;
-      const answer = await page.tab.run(() => lab.waits.finish(() => beginAsk(lab, get, 'c1')));
+      const answer = await page.tab.run(() => lab.waits.finish(() => beginRequest(lab, get, 'c1')));
       expect(answer, key).toMatchObject({ outcome: { result: { value: key } } });
     }
   }

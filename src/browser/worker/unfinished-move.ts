@@ -2,17 +2,17 @@
 // the saved histories name a generation that the cluster has not reached. The next tab completes the move from the stored
 // commands.
 
-import { recordingOn, type WithShelf } from '../../lab/histories/shelf.ts';
-import type { Home } from '../storage/cluster-list.ts';
+import { recordingOn, type WithStorage } from '../../lab/histories/history-storage.ts';
+import type { StoredCluster } from '../storage/cluster-list.ts';
 import { dropGeneration } from './generations.ts';
-import { reassignGeneration, rowsOn } from './kept-histories.ts';
-import { startFromRecording, whole } from './live-cluster.ts';
+import { reassignGeneration, savedHistoryRows } from './saved-histories.ts';
+import { startFromRecording, finishStartup } from './live-cluster.ts';
 import type { NextGeneration, RunningCluster } from './running-cluster.ts';
 import { RerunEnded } from './switch-refusals.ts';
 
 interface Move {
-  readonly shelf: WithShelf;
-  readonly from: Home;
+  readonly shelf: WithStorage;
+  readonly from: StoredCluster;
   readonly generation: number;
 }
 
@@ -22,7 +22,7 @@ export async function finishMove(
   { shelf, from, generation }: Move,
   { prepare, flip }: NextGeneration,
 ): Promise<boolean> {
-  const rows = await rowsOn(shelf);
+  const rows = await savedHistoryRows(shelf);
   const row = rows.find((each) => each.generation === generation);
   if (row === undefined) return false;
   const complete = async (): Promise<void> => {
@@ -34,8 +34,8 @@ export async function finishMove(
     const read = await shelf('read', (open) => recordingOn(open, row.key));
     if (read.ok) {
       const home = await prepare();
-      await cluster.run((around) =>
-        whole(startFromRecording(home, read.recording, around), complete),
+      await cluster.run((environment) =>
+        finishStartup(startFromRecording(home, read.recording, environment), complete),
       );
       return true;
     }
@@ -47,7 +47,7 @@ export async function finishMove(
 }
 
 /** Frees the generation's number for another use. */
-export async function cancelMove(shelf: WithShelf, generation: number): Promise<void> {
-  const isMarked = (await rowsOn(shelf)).some((row) => row.generation === generation);
+export async function cancelMove(shelf: WithStorage, generation: number): Promise<void> {
+  const isMarked = (await savedHistoryRows(shelf)).some((row) => row.generation === generation);
   if (isMarked) await reassignGeneration(shelf, generation, null);
 }

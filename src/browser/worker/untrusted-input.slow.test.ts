@@ -8,7 +8,7 @@ import { Conductor } from '../../sim/conductor.ts';
 import { newRng } from '../../base/rng.ts';
 import { writeLink } from '../../lab/recording/moment-link.ts';
 import { failureWords, SceneRun } from '../../scenes/scene-run.ts';
-import { readSceneText } from '../../scenes/scene-text.ts';
+import { readSceneText } from '../../scenes/scene-yaml.ts';
 import { fakeLocks } from '../../testing/harness/fakes/fake-locks.ts';
 import { damaged } from '../../testing/fixtures/mutated.ts';
 import { damagedScene, untrustedRecordings } from '../../testing/fixtures/untrusted-input.ts';
@@ -16,7 +16,7 @@ import type { Recording } from '../../sim/recording.ts';
 import { serveConductor } from './conductor-service.ts';
 import { PageSession } from '../page/page-session.ts';
 import { Playback } from './playback.ts';
-import type { ConductorCalls, EngineState, News } from '../protocol/protocol.ts';
+import type { ConductorCalls, EngineState, ConductorEvent } from '../protocol/protocol.ts';
 import { connect, type Caller } from '../protocol/rpc.ts';
 import { newSceneSession, type SceneSession } from '../page/scene-session.ts';
 import type { Done } from '../protocol/session-types.ts';
@@ -34,7 +34,7 @@ interface Page {
 async function openPage(memory: string | null): Promise<Page> {
   const { port1, port2 } = new MessageChannel();
   const heard: EngineState[] = [];
-  port2.addEventListener('message', ({ data }: MessageEvent<News>) => {
+  port2.addEventListener('message', ({ data }: MessageEvent<ConductorEvent>) => {
     if (data.news === 'state') heard[0] = data.state;
   });
   serveConductor(port1, { loom: '0', build: '0', engine: '0', spawn: null });

@@ -4,7 +4,7 @@
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { fakePage, type FakePage } from '../../testing/harness/fakes/fake-page.ts';
 import { fakeBrowser } from '../../testing/harness/fakes/fake-tabs.ts';
-import { PATIENCE_MS } from '../storage/locks.ts';
+import { CLAIM_TIMEOUT_MS } from '../storage/locks.ts';
 
 afterEach(() => {
   vi.unstubAllGlobals();
@@ -24,7 +24,7 @@ async function open(...[request, tab]: Parameters<typeof fakePage>) {
 /** Claims time out at once while `work` runs. */
 async function impatiently<T>(work: () => Promise<T>) {
   vi.stubGlobal('setTimeout', (run: () => void, ms = 0) =>
-    realTimeout(run, ms === PATIENCE_MS ? 0 : ms),
+    realTimeout(run, ms === CLAIM_TIMEOUT_MS ? 0 : ms),
   );
   return work().finally(() => vi.stubGlobal('setTimeout', realTimeout));
 }

@@ -3,7 +3,7 @@
 
 import { must } from '../../base/assert.ts';
 import type { Goal } from '../../lab/conditions/goal.ts';
-import type { LabCore } from '../../lab/lab-core.ts';
+import type { LabCore } from '../../lab/core/lab-core.ts';
 import type { UntilAnswer } from '../../lab/verbs/answers.ts';
 import { t } from '../../language/translate.ts';
 

@@ -4,18 +4,24 @@
 import type { ServerDuplexStream } from '@grpc/grpc-js';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Micros } from '../../tikv/ids.ts';
-import type { Call, Method } from './call.ts';
+import type { ServerCall, RpcMethod } from './call.ts';
 import { IN_FLIGHT_MAX } from './limits.ts';
-import { Unavailable } from './live-cluster.ts';
-import { statusOf } from './refusals.ts';
+import { Unavailable } from './playground-cluster.ts';
+import { grpcStatusOf } from './refusals.ts';
 import { EMPTY, healthFeedbackOf, TIKV_CALLS } from './services.ts';
-import { asOnlyField, lacks, Malformed, onlyField, type Encodable } from './wire/codec.ts';
+import {
+  asOnlyField,
+  unsupported,
+  MalformedMessage,
+  onlyField,
+  type Encodable,
+} from './wire/codec.ts';
 
-export type Stream = ServerDuplexStream<Buffer, Buffer>;
+export type GrpcStream = ServerDuplexStream<Buffer, Buffer>;
 
 interface Host {
   /** Rejects, after reporting the error, if the response has no field for it. */
-  readonly answer: (called: Method, bytes: Uint8Array, call: Call) => Promise<Buffer>;
+  readonly answer: (called: RpcMethod, bytes: Uint8Array, call: ServerCall) => Promise<Buffer>;
   readonly report: (error: unknown) => void;
 }
 
@@ -32,13 +38,13 @@ const NO_COMMAND = new Uint8Array();
 const FEEDBACK_INTERVAL: Micros = 1_000_000;
 
 /** Ends a stream with an error. The client opens another. */
-export function fail(stream: Stream, error: unknown): void {
-  if (!stream.writableEnded) stream.emit('error', statusOf(error));
+export function fail(stream: GrpcStream, error: unknown): void {
+  if (!stream.writableEnded) stream.emit('error', grpcStatusOf(error));
 }
 
 export class BatchStream {
-  readonly #stream: Stream;
-  readonly #call: Call;
+  readonly #stream: GrpcStream;
+  readonly #call: ServerCall;
   readonly #host: Host;
   #responses: Uint8Array[] = [];
   #requestIds: bigint[] = [];
@@ -48,7 +54,7 @@ export class BatchStream {
   /** The error from an unreadable batch. It can be sent only by ending the stream, which waits for the open commands. */
   #unreadable: unknown = null;
 
-  constructor(stream: Stream, call: Call, host: Host) {
+  constructor(stream: GrpcStream, call: ServerCall, host: Host) {
     this.#stream = stream;
     this.#call = call;
     this.#host = host;
@@ -71,7 +77,7 @@ export class BatchStream {
   async #serveBatch(bytes: Buffer): Promise<void> {
     const { requests, requestIds } = this.#call.codec.decode('tikvpb.BatchCommandsRequest', bytes);
     if (requests.length !== requestIds.length)
-      throw new Malformed('A batch needs one id for each command.');
+      throw new MalformedMessage('A batch needs one id for each command.');
     this.#open += requests.length;
     for (
       let first = 0;
@@ -87,10 +93,10 @@ export class BatchStream {
   async #serveCommand(command: Uint8Array, id: bigint): Promise<void> {
     const field = onlyField(command);
     if (field === null)
-      return this.#refuse(id, new Malformed('A command of the batch is not valid.'));
+      return this.#refuse(id, new MalformedMessage('A command of the batch is not valid.'));
     const found = BY_FIELD.get(field.number);
     if (found === undefined)
-      return this.#refuse(id, lacks(`command ${field.number} of BatchCommands`));
+      return this.#refuse(id, unsupported(`command ${field.number} of BatchCommands`));
     const { called, rpc } = found;
     try {
       const answer = await this.#host.answer(called, field.bytes, { ...this.#call, rpc });

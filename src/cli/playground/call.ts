@@ -9,13 +9,13 @@ import type { EncodedSplits } from './encoded-splits.ts';
 import type { Housekeeping } from './housekeeping.ts';
 import type { Connection } from './key-spaces.ts';
 import { DRIFT_MS_MAX } from './limits.ts';
-import { commandOf, type Caller, type LiveCluster } from './live-cluster.ts';
+import { outsideCommand, type CallerStatus, type PlaygroundCluster } from './playground-cluster.ts';
 import type { LockTags } from './lock-tags.ts';
 import type { Notices } from './notices.ts';
 import type { SpaceGuesses } from './space-guesses.ts';
 import {
-  lacks,
-  Refusal,
+  unsupported,
+  RequestRefusal,
   type Codec,
   type Decoded,
   type Encodable,
@@ -26,8 +26,8 @@ import {
 export type PortKind = 'main' | 'status';
 
 /** The state shared by all of a playground's calls. */
-export interface Services {
-  readonly live: LiveCluster;
+export interface PlaygroundServices {
+  readonly live: PlaygroundCluster;
   readonly housekeeping: Housekeeping;
   readonly spaces: SpaceGuesses;
   readonly encodedSplits: EncodedSplits;
@@ -40,25 +40,25 @@ export interface Services {
   readonly portOf: (node: NodeId, kind: PortKind) => number | undefined;
 }
 
-export interface Call extends Services {
+export interface ServerCall extends PlaygroundServices {
   readonly rpc: string;
   /** The node whose port was called. */
   readonly node: NodeId;
-  readonly caller: Caller;
+  readonly caller: CallerStatus;
   readonly connection: Connection;
   /** The host name by which the program reached this computer. */
   readonly host: () => string;
 }
 
 /** A node's address, under the host name that the program used. */
-export const addressOf = (call: Call, node: NodeId, kind: PortKind = 'main'): string =>
+export const nodeAddress = (call: ServerCall, node: NodeId, kind: PortKind = 'main'): string =>
   `${call.host()}:${call.portOf(node, kind) ?? 0}`;
 
-export interface Method {
+export interface RpcMethod {
   /** Null if the method is always refused. */
   readonly request: MessageName | null;
   readonly response: MessageName;
-  readonly handle: (request: never, call: Call) => Promise<object>;
+  readonly handle: (request: never, call: ServerCall) => Promise<object>;
   /** The method's field number in BatchCommands. */
   readonly batch?: number;
   readonly isStream?: true;
@@ -75,10 +75,10 @@ type MessageStem = {
 
 type Handler<Stem extends MessageStem> = (
   request: Decoded<`${Stem}Request`>,
-  call: Call,
+  call: ServerCall,
 ) => Promise<Encodable<`${Stem}Response`>>;
 
-export const method = <Stem extends MessageStem>(stem: Stem, handle: Handler<Stem>): Method => ({
+export const method = <Stem extends MessageStem>(stem: Stem, handle: Handler<Stem>): RpcMethod => ({
   request: `${stem}Request`,
   response: `${stem}Response`,
   handle,
@@ -89,21 +89,21 @@ export const batchable = <Stem extends MessageStem>(
   stem: Stem,
   batch: number,
   handle: Handler<Stem>,
-): Method => ({ ...method(stem, handle), batch });
+): RpcMethod => ({ ...method(stem, handle), batch });
 
 /** Sends a message to the called node as a command, unless a recording could not hold it. */
-export async function send(call: Call, message: OutsideMessage): Promise<OutsideAnswer> {
+export async function send(call: ServerCall, message: OutsideMessage): Promise<OutsideAnswer> {
   const request = { to: call.node, rpc: call.rpc, message };
-  const checked = readShape(COMMANDS.schema, commandOf(request));
+  const checked = readShape(COMMANDS.schema, outsideCommand(request));
   if (checked.ok) return call.live.ask(request, call.caller);
   const field = checked.problem.path.findLast((key) => typeof key === 'string');
-  throw new Refusal(`In ${call.rpc}, ${field} ${checked.problem.message}`);
+  throw new RequestRefusal(`In ${call.rpc}, ${field} ${checked.problem.message}`);
 }
 
 /** 0 means that the client names no cluster. */
-export function checkClusterId({ origin }: Call, clusterId: number): void {
+export function checkClusterId({ origin }: ServerCall, clusterId: number): void {
   if (clusterId !== 0 && clusterId !== origin)
-    throw new Refusal(
+    throw new RequestRefusal(
       `mismatch cluster id, need ${origin} but got ${clusterId}. The program was connected to an earlier playground, so restart it.`,
     );
 }
@@ -114,13 +114,13 @@ export const NO_KEYSPACE = 0xffff_ffff;
 export function checkKeyspace(named: { keyspaceId: number; keyspaceName?: string }): void {
   const { keyspaceId, keyspaceName = '' } = named;
   if ((keyspaceId !== 0 && keyspaceId !== NO_KEYSPACE) || keyspaceName !== '')
-    throw lacks('keyspaces. Use API V1 without one');
+    throw unsupported('keyspaces. Use API V1 without one');
 }
 
 /** Accepts only a timestamp that PD has issued or soon could. One far ahead would delay every later commit on its store. */
-export function plausible({ live }: Call, ts: number): number {
+export function checkedTs({ live }: ServerCall, ts: number): number {
   if (ts <= composeTs(live.now / 1000 + DRIFT_MS_MAX, 0)) return ts;
-  throw new Refusal(
+  throw new RequestRefusal(
     `This timestamp is more than ${DRIFT_MS_MAX / 1000} s ahead of PD. Take timestamps from PD: after a pause, the wall clock is ahead.`,
   );
 }

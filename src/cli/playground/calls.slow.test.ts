@@ -2,7 +2,7 @@
 
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { crc64 } from '../../base/crc64.ts';
-import type { Route } from '../../testing/playground/door-client.ts';
+import type { StoreRoute } from '../../testing/playground/grpc-test-client.ts';
 import {
   replayProblem,
   testPlayground,
@@ -131,7 +131,7 @@ test('a client that looks for PD’s microservices finds none, and is not refuse
 });
 
 /** The route of a stale read to a follower of the key's Region. */
-async function staleRoute(key: string): Promise<Route> {
+async function staleRoute(key: string): Promise<StoreRoute> {
   const { client } = running;
   const { region, leader } = await client.pd('GetRegion', { regionKey: encodeBytes(key) });
   const peer = region.peers.find(({ id }) => id !== leader.id)!;

@@ -5,11 +5,11 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 import type { Connection } from './key-spaces.ts';
-import { isPlain, type Routed } from './space-guesses.ts';
+import { isUnencoded, type RoutedRequest } from './space-guesses.ts';
 
 type Split = (keys: readonly Bytes[]) => Promise<void>;
 
-interface Debt {
+interface DeferredSplit {
   /** Each key is a Region boundary in the other space, so the Region limit also limits this set. */
   readonly keys: ReadonlySet<Bytes>;
   readonly split: Split;
@@ -17,7 +17,7 @@ interface Debt {
 
 export class EncodedSplits {
   readonly #hasEncodedKeys = { raw: false, txn: false };
-  readonly #debts = new Map<KeySpace, Debt>();
+  readonly #debts = new Map<KeySpace, DeferredSplit>();
 
   likelySpace(connection: Connection): KeySpace {
     return this.#hasEncodedKeys.raw && connection.space !== 'txn' ? 'raw' : 'txn';
@@ -31,12 +31,12 @@ export class EncodedSplits {
   }
 
   /** Called for each request to a store. */
-  check({ space, keys }: Routed): void {
+  check({ space, keys }: RoutedRequest): void {
     if (this.#hasEncodedKeys[space]) return;
-    if (space === 'raw' && keys().every((key) => key === '' || isPlain(key))) return;
+    if (space === 'raw' && keys().every((key) => key === '' || isUnencoded(key))) return;
     this.#hasEncodedKeys[space] = true;
-    const debt = this.#debts.get(space);
+    const deferred = this.#debts.get(space);
     this.#debts.delete(space);
-    void debt?.split([...debt.keys]);
+    void deferred?.split([...deferred.keys]);
   }
 }

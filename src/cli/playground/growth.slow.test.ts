@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { leaderOf } from '../../projections/topics/cluster/questions.ts';
+import { leaderOf } from '../../projections/topics/cluster/selectors.ts';
 import { countCalls } from '../../testing/count-calls.ts';
 import type { OutsideMessage } from '../../tikv/client/outside.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
@@ -10,8 +10,8 @@ import { storeNode } from '../../tikv/ids.ts';
 import { composeTs } from '../../tikv/mvcc/timestamp.ts';
 import type { RawRequest } from '../../tikv/raftstore/message.ts';
 import type { TxnRequest } from '../../tikv/txn/request.ts';
-import { Judged } from '../judged.ts';
-import { summaryOf } from '../summary.ts';
+import { RunChecker } from '../run-checker.ts';
+import { runSummaryOf } from '../run-summary.ts';
 import { MIB, PLAYGROUND_SETTINGS } from './limits.ts';
 import { getReady, nextSegment, startSegment } from './segment.ts';
 import { everyNth } from '../../testing/harness/whole-matrix.ts';
@@ -32,7 +32,7 @@ const inBatches = (keys: string[], size: number): string[][] =>
 
 /** Sends the requests one after another, checks the segment, and starts the next one. */
 async function run(requests: readonly Request[]): Promise<void> {
-  const judged = new Judged();
+  const judged = new RunChecker();
   const settings = { ...PLAYGROUND_SETTINGS, ...ONE_REGION };
   const cluster = { stores: 3, clients: 2, settings, program: { client: 'c2', origin: 0 } };
   const plan = { edition: NEWEST_EDITION, seed: 1, cluster };
@@ -52,7 +52,7 @@ async function run(requests: readonly Request[]): Promise<void> {
     expect(world.program?.newest.answer).toHaveProperty('result.response.type', request.type);
   }
   await segment.lab.pass(1_000_000);
-  expect(summaryOf(segment.lab, judged).isFine).toBe(true);
+  expect(runSummaryOf(segment.lab, judged).isFine).toBe(true);
   await nextSegment(segment, () => undefined);
 }
 

@@ -2,8 +2,8 @@
 
 import { ServerCredentials, status, type ServerUnaryCall, type sendUnaryData } from '@grpc/grpc-js';
 import { parseNodeId, type NodeId } from '../../tikv/ids.ts';
-import { BatchStream, fail, type Stream } from './batch-stream.ts';
-import type { Call, Method, Services } from './call.ts';
+import { BatchStream, fail, type GrpcStream } from './batch-stream.ts';
+import type { ServerCall, RpcMethod, PlaygroundServices } from './call.ts';
 import type { Connection } from './key-spaces.ts';
 import {
   IN_FLIGHT_BYTES_MAX,
@@ -12,16 +12,16 @@ import {
   MIB,
   REQUEST_BYTES_MAX,
 } from './limits.ts';
-import { answerFor, hasRegionError, noticeOf, statusOf } from './refusals.ts';
+import { answerFor, hasRegionError, noticeOf, grpcStatusOf } from './refusals.ts';
 import { handle, PD_SERVICES, STORE_SERVICES } from './services.ts';
 import { RegionRefusal } from './store-errors.ts';
-import { TurnLine } from './turns.ts';
+import { TurnQueue } from './turns.ts';
 import { watchedServer } from './watched-server.ts';
-import { lacks, Refusal } from './wire/codec.ts';
+import { unsupported, RequestRefusal } from './wire/codec.ts';
 
 export interface ServerOptions {
   readonly node: NodeId;
-  readonly services: Services;
+  readonly services: PlaygroundServices;
   /** The reads and writes in flight on all stores together. */
   readonly inFlight: { requests: number; bytes: number };
   /** Returns the connection from this `address:port`. */
@@ -30,7 +30,7 @@ export interface ServerOptions {
   readonly onRefusal: (text: string) => void;
 }
 
-type Surface = Stream | ServerUnaryCall<Buffer, Buffer>;
+type Surface = GrpcStream | ServerUnaryCall<Buffer, Buffer>;
 
 const UNLISTED = '/unlisted';
 /** A refusal quotes this much of a method's path. */
@@ -45,7 +45,7 @@ const rpcIn = (path: string): string => path.slice(path.lastIndexOf('/') + 1).sl
 const READ_AT_ONCE_BYTES = 8192;
 
 export class GrpcServer {
-  readonly #largeRequests = new TurnLine();
+  readonly #largeRequests = new TurnQueue();
   readonly #options: ServerOptions;
   /** Other calls are counted separately, so that busy stores never block a timestamp or a health check. */
   readonly #othersInFlight = { requests: 0, bytes: 0 };
@@ -57,7 +57,7 @@ export class GrpcServer {
     },
     {
       fallback: UNLISTED,
-      onUnreadable: (path, reason) => this.#report(rpcIn(path), new Refusal(reason)),
+      onUnreadable: (path, reason) => this.#report(rpcIn(path), new RequestRefusal(reason)),
     },
   );
   /** Accepts the sockets. gRPC does not own the port, so that it can close and reopen with its node. */
@@ -70,7 +70,9 @@ export class GrpcServer {
       for (const [rpc, called] of Object.entries(methods)) {
         const path = `/${service}/${rpc}`;
         if (called.isStream)
-          this.#register(path, 'bidi', (stream: Stream) => this.#serveInOrder(stream, rpc, called));
+          this.#register(path, 'bidi', (stream: GrpcStream) =>
+            this.#serveInOrder(stream, rpc, called),
+          );
         else
           this.#register(
             path,
@@ -78,16 +80,16 @@ export class GrpcServer {
             (unary: ServerUnaryCall<Buffer, Buffer>, done: sendUnaryData<Buffer>) =>
               this.#answer(called, unary.request, this.#callOf(unary, rpc)).then(
                 (bytes) => done(null, bytes),
-                (error: unknown) => done(statusOf(error)),
+                (error: unknown) => done(grpcStatusOf(error)),
               ),
           );
       }
     // Every Go program opens a stream to PD's resource manager that it never uses, so a refusal waits for a request.
-    this.#register(UNLISTED, 'bidi', (stream: Stream) =>
+    this.#register(UNLISTED, 'bidi', (stream: GrpcStream) =>
       stream.once('data', () => this.#refuseUnlisted(stream)).on('end', () => stream.end()),
     );
     if (isStore)
-      this.#register('/tikvpb.Tikv/BatchCommands', 'bidi', (stream: Stream) =>
+      this.#register('/tikvpb.Tikv/BatchCommands', 'bidi', (stream: GrpcStream) =>
         this.#serveBatches(stream),
       );
   }
@@ -98,7 +100,7 @@ export class GrpcServer {
     this.#server.register(path, handler as never, same, same, type);
   }
 
-  #callOf(surface: Surface, rpc: string): Call {
+  #callOf(surface: Surface, rpc: string): ServerCall {
     const { services, node, connectionOf } = this.#options;
     const connection = connectionOf(surface.getPeer());
     const host = (): string => surface.getHost().replace(/:\d+$/, '');
@@ -107,13 +109,18 @@ export class GrpcServer {
   }
 
   /** Rejects if the call has to fail as a whole. */
-  async #answer(called: Method, bytes: Uint8Array, call: Call, isBatched = false): Promise<Buffer> {
+  async #answer(
+    called: RpcMethod,
+    bytes: Uint8Array,
+    call: ServerCall,
+    isBatched = false,
+  ): Promise<Buffer> {
     const { response } = called;
     const inFlight = hasRegionError(response) ? this.#options.inFlight : this.#othersInFlight;
     inFlight.requests += 1;
     inFlight.bytes += bytes.length;
     try {
-      if (bytes.length > REQUEST_BYTES_MAX) throw new Refusal(TOO_LARGE);
+      if (bytes.length > REQUEST_BYTES_MAX) throw new RequestRefusal(TOO_LARGE);
       if (inFlight.requests > IN_FLIGHT_MAX || inFlight.bytes > IN_FLIGHT_BYTES_MAX)
         throw new RegionRefusal({ message: BUSY, serverIsBusy: { reason: BUSY } }, BUSY);
       if (bytes.length > READ_AT_ONCE_BYTES) await this.#largeRequests.wait();
@@ -130,7 +137,7 @@ export class GrpcServer {
   }
 
   /** Clients match the answers of PD's streams to their requests by order. */
-  #serveInOrder(stream: Stream, rpc: string, called: Method): void {
+  #serveInOrder(stream: GrpcStream, rpc: string, called: RpcMethod): void {
     const call = this.#callOf(stream, rpc);
     let last = Promise.resolve();
     stream.on('data', (bytes: Buffer) => {
@@ -143,7 +150,7 @@ export class GrpcServer {
     stream.on('end', () => void last.then(() => stream.end()));
   }
 
-  #serveBatches(stream: Stream): void {
+  #serveBatches(stream: GrpcStream): void {
     new BatchStream(stream, this.#callOf(stream, 'BatchCommands'), {
       answer: (called, bytes, call) => this.#answer(called, bytes, call, true),
       report: (error) => this.#report('BatchCommands', error),
@@ -151,10 +158,10 @@ export class GrpcServer {
   }
 
   /** Clients recognize this status, and fall back on an older call if there is one. */
-  #refuseUnlisted(stream: Stream): void {
+  #refuseUnlisted(stream: GrpcStream): void {
     const path = stream.getPath();
     const remedy = path.startsWith('/keyspacepb.') ? ', because it has no API V2. Use API V1' : '';
-    const refusal = lacks(`the call ${path.slice(1, PATH_SHOWN)}${remedy}`);
+    const refusal = unsupported(`the call ${path.slice(1, PATH_SHOWN)}${remedy}`);
     this.#report(rpcIn(path), refusal);
     stream.emit('error', { code: status.UNIMPLEMENTED, details: refusal.message });
   }

@@ -1,7 +1,7 @@
 // Limits a playground's data: it measures what the stores hold, and garbage-collects old versions as TiDB does for TiKV.
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Lab } from '../../lab/lab.ts';
+import type { ClusterLab } from '../../lab/lab.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros, StoreId } from '../../tikv/ids.ts';
 import { composeTs } from '../../tikv/mvcc/timestamp.ts';
@@ -65,7 +65,7 @@ export class Housekeeping {
     }
   }
 
-  async tick(lab: Lab): Promise<void> {
+  async tick(lab: ClusterLab): Promise<void> {
     const { now, nodes } = lab.conductor;
     const period = Math.floor(now / PERIOD);
     if (period === this.#period) return;

@@ -21,12 +21,18 @@ import { storeNode, type NodeId, type StoreId } from '../../tikv/ids.ts';
 import { decodeBytes } from '../../tikv/kv/memcomparable.ts';
 import type { StoreInfo } from '../../tikv/pd/message.ts';
 import { keyOfBound, type KeySpace } from '../../tikv/raftstore/key-space.ts';
-import { addressOf } from './call.ts';
+import { nodeAddress } from './call.ts';
 import { boundOnWire, endInEngine, reachesInto, startInEngine } from './key-spaces.ts';
-import { Unavailable } from './live-cluster.ts';
+import { Unavailable } from './playground-cluster.ts';
 import { TIKV_VERSION } from './pd-calls.ts';
-import { lacks } from './wire/codec.ts';
-import { HttpRefusal, NotFound, type HttpApi, type HttpCall, type Route } from './http-server.ts';
+import { unsupported } from './wire/codec.ts';
+import {
+  HttpRefusal,
+  NotFound,
+  type HttpApi,
+  type HttpCall,
+  type HttpRoute,
+} from './http-server.ts';
 import { pdRegionSize, pdSize, tikvDuration } from './http-units.ts';
 
 const PREFIX = '/pd/api/v1/';
@@ -56,7 +62,7 @@ export const PD_API: HttpApi = {
 };
 
 /** Unlike a gRPC call, an HTTP request to a follower is forwarded to the leader. */
-function atLeader(answer: Answer): Route {
+function atLeader(answer: Answer): HttpRoute {
   return (call) => {
     const { world } = call.live.lab;
     const leader = pdLeader(world);
@@ -70,7 +76,7 @@ function atLeader(answer: Answer): Route {
 
 /** If no key space is given, each bound is written in the form that its own space's clients use. */
 function notationOf(call: HttpCall, space: KeySpace | null = null): PdNotation {
-  const urlOf = (member: NodeId): string => `http://${addressOf(call, member)}`;
+  const urlOf = (member: NodeId): string => `http://${nodeAddress(call, member)}`;
   return {
     clusterId: call.origin,
     memberUrls: (member) => ({ peer: urlOf(member), client: urlOf(member) }),
@@ -110,11 +116,11 @@ function stateNumber({ state }: StoreInfo): number {
 function storeFields(call: HttpCall, store: StoreInfo): object {
   const state = stateNumber(store);
   return {
-    address: addressOf(call, storeNode(store.id)),
+    address: nodeAddress(call, storeNode(store.id)),
     // PD leaves out a state of 0.
     state: state === 0 ? undefined : state,
     version: TIKV_VERSION,
-    status_address: addressOf(call, storeNode(store.id), 'status'),
+    status_address: nodeAddress(call, storeNode(store.id), 'status'),
     // A metapb.NodeState has the same order, after Preparing.
     node_state: state + 1,
   };
@@ -182,7 +188,8 @@ function fromHex(digits: string): Bytes {
 }
 
 function operators(world: World, call: HttpCall): string {
-  if (call.query.has('object')) throw new HttpRefusal(400, lacks('operators as objects').message);
+  if (call.query.has('object'))
+    throw new HttpRefusal(400, unsupported('operators as objects').message);
   const kinds = choices(call, 'kind', OPERATOR_WORDS);
   return operatorsJson(world, kinds.length === 0 ? [null] : kinds);
 }

@@ -2,30 +2,30 @@
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { NodeId } from '../../tikv/ids.ts';
-import type { Call, Services } from './call.ts';
-import { Unavailable } from './live-cluster.ts';
+import type { ServerCall, PlaygroundServices } from './call.ts';
+import { Unavailable } from './playground-cluster.ts';
 import { FOREIGN_NAME, urlOf } from './host-check.ts';
 
-export interface HttpCall extends Call {
+export interface HttpCall extends ServerCall {
   /** The text in place of the path's `ID` or `KEY`, still percent-encoded. */
   readonly argument: string;
   readonly query: URLSearchParams;
 }
 
 /** Returns the body of the answer, which is JSON or empty. */
-export type Route = (call: HttpCall) => string;
+export type HttpRoute = (call: HttpCall) => string;
 
 export interface HttpApi {
   /** A path may end in `ID` or `KEY`. */
-  readonly routes: Readonly<Record<string, Route>>;
+  readonly routes: Readonly<Record<string, HttpRoute>>;
   /** The answer to any other path. */
-  readonly help: (call: Call) => string;
+  readonly help: (call: ServerCall) => string;
 }
 
 export interface HttpOptions {
   readonly node: NodeId;
   readonly host: string;
-  readonly services: Services;
+  readonly services: PlaygroundServices;
   readonly onRefusal: (text: string) => void;
 }
 
@@ -66,7 +66,7 @@ async function answer(
   api: HttpApi,
   { node, host, services }: HttpOptions,
   request: IncomingMessage,
-  caller: Call['caller'],
+  caller: ServerCall['caller'],
 ): Promise<Reply> {
   const url = urlOf(request, host);
   if (url === null) throw new HttpRefusal(403, FOREIGN_NAME);
@@ -76,7 +76,7 @@ async function answer(
       'The playground’s HTTP API only reads. Use GET, or change the cluster in the playground’s console.',
     );
   const connection = { space: null };
-  const call: Call = {
+  const call: ServerCall = {
     ...services,
     rpc: 'GET',
     node,
@@ -94,7 +94,7 @@ async function answer(
 /** The path as it was sent. `URL` would treat the dots and backslashes in a key as directories. */
 const pathOf = ({ url = '/' }: IncomingMessage): string => url.replace(/\?.*/, '');
 
-function routeOf({ routes }: HttpApi, path: string): { route: Route; argument: string } | null {
+function routeOf({ routes }: HttpApi, path: string): { route: HttpRoute; argument: string } | null {
   for (const [pattern, route] of Object.entries(routes)) {
     const stem = pattern.replace(/(?:ID|KEY)$/, '');
     if (stem === pattern ? path === stem : path.startsWith(stem))

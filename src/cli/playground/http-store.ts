@@ -2,7 +2,7 @@
 
 import { print } from '../../lab/pd-ctl/pd-json.ts';
 import { SETTINGS, type SettingName } from '../../tikv/config.ts';
-import { addressOf, type Call } from './call.ts';
+import { nodeAddress, type ServerCall } from './call.ts';
 import type { HttpApi } from './http-server.ts';
 import { tikvDuration, tikvSize } from './http-units.ts';
 
@@ -15,14 +15,14 @@ export const STATUS_API: HttpApi = {
 export const GRPC_ONLY: HttpApi = {
   routes: {},
   help: (call) =>
-    `This port takes only gRPC. The store’s status address is ${addressOf(call, call.node, 'status')}.`,
+    `This port takes only gRPC. The store’s status address is ${nodeAddress(call, call.node, 'status')}.`,
 };
 
-function configJson(call: Call): string {
+function configJson(call: ServerCall): string {
   return print({
     server: {
-      addr: addressOf(call, call.node),
-      'status-addr': addressOf(call, call.node, 'status'),
+      addr: nodeAddress(call, call.node),
+      'status-addr': nodeAddress(call, call.node, 'status'),
       ...section(call, 'server.'),
     },
     storage: { 'api-version': 1, 'enable-ttl': false, ...section(call, 'storage.') },
@@ -33,7 +33,7 @@ function configJson(call: Call): string {
   });
 }
 
-function section({ live }: Call, prefix: string): Record<string, unknown> {
+function section({ live }: ServerCall, prefix: string): Record<string, unknown> {
   const { settings } = live.lab.world;
   const names = (Object.keys(SETTINGS) as SettingName[]).filter((name) => name.startsWith(prefix));
   return Object.fromEntries(

@@ -1,7 +1,7 @@
 // PD has to guess which kind of client asks for a Region. A wrong guess must never become a wrong answer.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Route } from '../../testing/playground/door-client.ts';
+import type { StoreRoute } from '../../testing/playground/grpc-test-client.ts';
 import {
   replayProblem,
   testPlayground,
@@ -23,7 +23,7 @@ afterEach(async () => {
     expect([problem, await replayProblem(file)]).toEqual([null, null]);
 });
 
-type Ask = (route: Route) => Promise<{ readonly regionError: Decoded<'errorpb.Error'> }>;
+type Ask = (route: StoreRoute) => Promise<{ readonly regionError: Decoded<'errorpb.Error'> }>;
 
 /** The middle one of three Regions then has the raw keys from m on, and the transactional keys before f. */
 async function splitBothSpaces(): Promise<void> {

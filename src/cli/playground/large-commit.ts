@@ -2,7 +2,7 @@
 // only within one segment, and a rollover would delay its program.
 
 import type { Micros } from '../../tikv/ids.ts';
-import { isLarge, type Queued } from './request-queue.ts';
+import { isLarge, type QueuedRequest } from './request-queue.ts';
 
 /** The requests of one commit follow each other within this time, even if their client backs off. */
 const GAP: Micros = 3_000_000;
@@ -12,7 +12,7 @@ export class LargeCommit {
   #until: Micros = 0;
 
   /** After a split, a client divides its large requests among the new Regions, so small ones count too. */
-  note(queued: Queued, now: Micros): void {
+  note(queued: QueuedRequest, now: Micros): void {
     const { message } = queued.request;
     if (message.type !== 'txn-request') return;
     if (message.request.type !== 'prewrite' && message.request.type !== 'commit') return;

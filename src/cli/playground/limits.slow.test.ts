@@ -1,7 +1,7 @@
 // The playground's own settings, in virtual time.
 
 import { expect, test } from 'vitest';
-import { startInMemory } from '../../lab/in-memory.ts';
+import { startInMemory } from '../../lab/in-memory/in-memory.ts';
 import { PLAYGROUND_SETTINGS } from './limits.ts';
 
 test('as in TiKV, PD moves leaders only when one store leads over ten more than another', async () => {

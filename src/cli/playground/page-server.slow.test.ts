@@ -7,18 +7,18 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import type { FeedSocket } from '../../browser/worker/follower.ts';
+import type { FeedSocket } from '../../browser/worker/playground-follower.ts';
 import { fakePage } from '../../testing/harness/fakes/fake-page.ts';
 import { OutsideProgram } from '../../testing/harness/drivers/outside-program.ts';
 import { servePage } from './page-server.ts';
-import type { Steering } from './steering.ts';
+import type { PlaygroundControl } from './playground-control.ts';
 
 vi.stubGlobal('navigator', {});
 
 /** Starts a playground whose time advances only when the test says so. */
 async function start(needsSecret = false) {
   const state = { program: await OutsideProgram.start(), paused: false };
-  const playground: Steering = {
+  const playground: PlaygroundControl = {
     get lab() {
       return state.program.lab;
     },

@@ -9,14 +9,14 @@ import { TAB_MESSAGE_MAX } from '../../lab/recording/feed.ts';
 import { builtPage } from '../../package/built-page.ts';
 import { serveFolder } from '../../package/server.ts';
 import { FOREIGN_NAME, isLoopback, urlOf } from './host-check.ts';
-import type { Steering } from './steering.ts';
+import type { PlaygroundControl } from './playground-control.ts';
 import { TabFeed } from './tab-feed.ts';
 
 export interface PageOptions {
   readonly host: string;
   /** 0 picks any free port. */
   readonly port: number;
-  readonly playground: Steering;
+  readonly playground: PlaygroundControl;
   /** The built page, if it is not the package's own. */
   readonly folder?: string;
   /** Whether commands require the secret. The default is true unless the host is a loopback address. */

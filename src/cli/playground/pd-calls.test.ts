@@ -1,11 +1,11 @@
 // Tests PD's responses over gRPC and HTTP, in a cluster whose raw keys are split at f and m.
 
 import { beforeAll, expect, test } from 'vitest';
-import type { DoorClient } from '../../testing/playground/door-client.ts';
+import type { GrpcTestClient } from '../../testing/playground/grpc-test-client.ts';
 import { testPlayground } from '../../testing/playground/test-playground.ts';
 import type { Decoded } from './wire/codec.ts';
 
-let client: DoorClient;
+let client: GrpcTestClient;
 let api: string;
 
 beforeAll(async () => {

@@ -6,11 +6,11 @@ import { parseNodeId, storeNode, type NodeId } from '../../tikv/ids.ts';
 import { logicalOf, physicalOf } from '../../tikv/mvcc/timestamp.ts';
 import type { StoreInfo } from '../../tikv/pd/message.ts';
 import { LOGICAL_MAX } from '../../tikv/pd/tso.ts';
-import { addressOf, method, type Call, type Method } from './call.ts';
-import { Unavailable } from './live-cluster.ts';
-import { askPd, beliefs, ofLeader } from './pd-request.ts';
+import { nodeAddress, method, type ServerCall, type RpcMethod } from './call.ts';
+import { Unavailable } from './playground-cluster.ts';
+import { askPd, leaderPdState, leaderMethod } from './pd-request.ts';
 import { safePointOf } from './safe-point-calls.ts';
-import { lacks, Refusal, type Encodable } from './wire/codec.ts';
+import { unsupported, RequestRefusal, type Encodable } from './wire/codec.ts';
 
 /** The TiKV release whose protocol the stores implement. Clients use it to choose features. */
 export const TIKV_VERSION = '8.5.0';
@@ -18,29 +18,29 @@ export const TIKV_VERSION = '8.5.0';
 const SAFE_POINT_KEY = '/tidb/store/gcworker/saved_safe_point';
 
 /** Waits until the called node could answer. */
-async function reached(call: Call) {
+async function awaitReachable(call: ServerCall) {
   await call.live.reach(call.node, call.caller);
   return call.live.lab.world;
 }
 
-function memberOnWire(call: Call, name: NodeId) {
-  const urls = [`http://${addressOf(call, name)}`];
+function memberOnWire(call: ServerCall, name: NodeId) {
+  const urls = [`http://${nodeAddress(call, name)}`];
   const id = parseNodeId(name)?.number ?? 0;
   return { name, id, memberId: id, peerUrls: urls, clientUrls: urls };
 }
 
-function storeOnWire(call: Call, { id, state, labels }: StoreInfo): Encodable<'Store'> {
-  const address = addressOf(call, storeNode(id));
-  const statusAddress = addressOf(call, storeNode(id), 'status');
+function storeOnWire(call: ServerCall, { id, state, labels }: StoreInfo): Encodable<'Store'> {
+  const address = nodeAddress(call, storeNode(id));
+  const statusAddress = nodeAddress(call, storeNode(id), 'status');
   const store = { id, labels, address, statusAddress, version: TIKV_VERSION };
   if (state === 'Offline') return { ...store, state, nodeState: 'Removing' };
   if (state === 'Tombstone') return { ...store, state, nodeState: 'Removed' };
   return { ...store, state: 'Up', nodeState: 'Serving' };
 }
 
-export const PD_CALLS: Readonly<Record<string, Method>> = {
+export const PD_CALLS: Readonly<Record<string, RpcMethod>> = {
   GetMembers: method('GetMembers', async (_, call) => {
-    const world = await reached(call);
+    const world = await awaitReachable(call);
     const leading = pdLeader(world);
     // Some clients treat a missing leader as a fatal error, but all of them retry this error.
     if (leading === null) throw new Unavailable('PD has no leader.');
@@ -49,21 +49,21 @@ export const PD_CALLS: Readonly<Record<string, Method>> = {
     return { header: { clusterId: call.origin }, members, leader, etcdLeader: leader };
   }),
   GetClusterInfo: method('GetClusterInfo', async (_, call) => {
-    await reached(call);
+    await awaitReachable(call);
     return { header: { clusterId: call.origin }, serviceModes: ['PdSvcMode'] as const };
   }),
-  IsBootstrapped: ofLeader(
+  IsBootstrapped: leaderMethod(
     ['IsBootstrappedRequest', 'IsBootstrappedResponse'],
     async (_, call) => ({
-      bootstrapped: Object.keys((await beliefs(call)).stores).length > 0,
+      bootstrapped: Object.keys((await leaderPdState(call)).stores).length > 0,
     }),
   ),
   Tso: {
-    ...ofLeader(['TsoRequest', 'TsoResponse'], async ({ count, dcLocation }, call) => {
+    ...leaderMethod(['TsoRequest', 'TsoResponse'], async ({ count, dcLocation }, call) => {
       if (dcLocation !== '' && dcLocation !== 'global')
-        throw lacks('local timestamps (dc_location)');
+        throw unsupported('local timestamps (dc_location)');
       if (count < 1 || count >= LOGICAL_MAX)
-        throw new Refusal(`Tso gives 1 to ${LOGICAL_MAX - 1} timestamps at a time.`);
+        throw new RequestRefusal(`Tso gives 1 to ${LOGICAL_MAX - 1} timestamps at a time.`);
       const { timestamp } = await askPd(call, { type: 'tso', count });
       call.spaces.noteTimestamp(call.connection);
       const physical = physicalOf(timestamp) + call.origin;
@@ -71,29 +71,32 @@ export const PD_CALLS: Readonly<Record<string, Method>> = {
     }),
     isStream: true,
   },
-  GetStore: ofLeader(['GetStoreRequest', 'GetStoreResponse'], async ({ storeId }, call) => {
-    const store = (await beliefs(call)).stores[storeId];
+  GetStore: leaderMethod(['GetStoreRequest', 'GetStoreResponse'], async ({ storeId }, call) => {
+    const store = (await leaderPdState(call)).stores[storeId];
     if (store !== undefined) return { store: storeOnWire(call, store) };
     // Clients recognize this error by its exact text.
     const error = { type: 'Unknown', message: `invalid store ID ${storeId}, not found` } as const;
     return { header: { clusterId: call.origin, error } };
   }),
-  GetAllStores: ofLeader(['GetAllStoresRequest', 'GetAllStoresResponse'], async (asked, call) => ({
-    stores: Object.values((await beliefs(call)).stores)
-      .filter(({ state }) => state !== 'Tombstone' || !asked.excludeTombstoneStores)
-      .map((store) => storeOnWire(call, store)),
-  })),
+  GetAllStores: leaderMethod(
+    ['GetAllStoresRequest', 'GetAllStoresResponse'],
+    async (asked, call) => ({
+      stores: Object.values((await leaderPdState(call)).stores)
+        .filter(({ state }) => state !== 'Tombstone' || !asked.excludeTombstoneStores)
+        .map((store) => storeOnWire(call, store)),
+    }),
+  ),
 };
 
-const etcdHeader = (call: Call) => ({
+const etcdHeader = (call: ServerCall) => ({
   clusterId: call.origin,
   memberId: memberOnWire(call, call.node).id,
   revision: 1,
 });
 
 /** The safe point is the only key that this etcd has. */
-async function readEtcd({ key, rangeEnd }: { key: string; rangeEnd: string }, call: Call) {
-  await reached(call);
+async function readEtcd({ key, rangeEnd }: { key: string; rangeEnd: string }, call: ServerCall) {
+  await awaitReachable(call);
   const txnSafePoint = safePointOf(call, 'txnSafePoint');
   const isBelowEnd = rangeEnd === '\0' || SAFE_POINT_KEY < rangeEnd;
   const isAsked = rangeEnd === '' ? key === SAFE_POINT_KEY : key <= SAFE_POINT_KEY && isBelowEnd;
@@ -108,6 +111,6 @@ export const ETCD_RANGE = method('Range', readEtcd);
 export const META_STORAGE_GET = method('meta_storagepb.Get', readEtcd);
 
 export const ETCD_MEMBERS = method('MemberList', async (_, call) => {
-  const members = pdMembers(await reached(call)).map((member) => memberOnWire(call, member));
+  const members = pdMembers(await awaitReachable(call)).map((member) => memberOnWire(call, member));
   return { header: etcdHeader(call), members };
 });

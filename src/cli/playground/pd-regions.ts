@@ -3,7 +3,7 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { RegionAndLeader } from '../../tikv/pd/message.ts';
 import { justBefore } from '../../tikv/raftstore/key-space.ts';
-import type { Call, Method } from './call.ts';
+import type { ServerCall, RpcMethod } from './call.ts';
 import {
   boundOnWire,
   endInEngine,
@@ -12,14 +12,14 @@ import {
   startInEngine,
 } from './key-spaces.ts';
 import { LOOKUPS_MAX } from './limits.ts';
-import { askPd, ofLeader } from './pd-request.ts';
-import { isPlain, marked, markFor, type Guess } from './space-guesses.ts';
-import { Refusal, type Decoded, type Encodable } from './wire/codec.ts';
+import { askPd, leaderMethod } from './pd-request.ts';
+import { isUnencoded, marked, markFor, type KeySpaceGuess } from './space-guesses.ts';
+import { RequestRefusal, type Decoded, type Encodable } from './wire/codec.ts';
 
-type Found = Encodable<'pdpb.Region'>;
-type Known = { readonly [Part in keyof RegionAndLeader]: RegionAndLeader[Part] | null };
+type WireRegion = Encodable<'pdpb.Region'>;
+type RegionLookup = { readonly [Part in keyof RegionAndLeader]: RegionAndLeader[Part] | null };
 
-function onWire(guess: Guess, { region, leader }: Known): Found {
+function onWire(guess: KeySpaceGuess, { region, leader }: RegionLookup): WireRegion {
   if (region === null || !reachesInto(guess.space, region)) return {};
   const mark = markFor(guess, region);
   const peers = region.peers.map((peer) => marked(peer, mark));
@@ -29,35 +29,35 @@ function onWire(guess: Guess, { region, leader }: Known): Found {
   };
 }
 
-const holderOf = (call: Call, key: Bytes): Promise<Known> =>
+const holderOf = (call: ServerCall, key: Bytes): Promise<RegionLookup> =>
   askPd(call, { type: 'get-region', key });
 
-async function byKey(call: Call, key: Bytes): Promise<Found> {
+async function byKey(call: ServerCall, key: Bytes): Promise<WireRegion> {
   const guess = call.spaces.forKey(call.connection, key);
   return onWire(guess, await holderOf(call, startInEngine(guess.space, key)));
 }
 
 /** The Region before the one that holds the key. */
-async function beforeKey(call: Call, key: Bytes): Promise<Found> {
+async function beforeKey(call: ServerCall, key: Bytes): Promise<WireRegion> {
   const guess = call.spaces.forKey(call.connection, key);
   const { region } = await holderOf(call, startInEngine(guess.space, key));
   if (region === null || boundOnWire(guess.space, region.startKey) === '') return {};
   return onWire(guess, await holderOf(call, justBefore(region.startKey)));
 }
 
-async function byId(call: Call, regionId: number): Promise<Found> {
+async function byId(call: ServerCall, regionId: number): Promise<WireRegion> {
   const known = await askPd(call, { type: 'get-region-by-id', regionId });
   if (known.region === null) return {};
   return onWire(call.spaces.forRegion(call.connection, known.region), known);
 }
 
 /** A limit below 1 means no limit. `isWhole` is false if PD knows no Region for some part of the scanned range. */
-async function scan(call: Call, range: Decoded<'KeyRange'>, limit: number) {
-  const telling = isPlain(range.endKey) ? range.endKey : range.startKey;
-  const guess = call.spaces.forKey(call.connection, telling);
+async function scan(call: ServerCall, range: Decoded<'KeyRange'>, limit: number) {
+  const sampleKey = isUnencoded(range.endKey) ? range.endKey : range.startKey;
+  const guess = call.spaces.forKey(call.connection, sampleKey);
   const endKey = endInEngine(guess.space, range.endKey);
   const most = limit < 1 ? LOOKUPS_MAX : Math.min(limit, LOOKUPS_MAX);
-  const found: Found[] = [];
+  const found: WireRegion[] = [];
   let isWhole = true;
   let startKey = startInEngine(guess.space, range.startKey);
   while (found.length < most && startKey !== '' && startKey < endKey) {
@@ -75,16 +75,19 @@ async function scan(call: Call, range: Decoded<'KeyRange'>, limit: number) {
 
 export function checkCount(count: number): void {
   if (count > LOOKUPS_MAX)
-    throw new Refusal(`One call can look up at most ${LOOKUPS_MAX} Regions.`);
+    throw new RequestRefusal(`One call can look up at most ${LOOKUPS_MAX} Regions.`);
 }
 
 async function query(
   { ids, keys, prevKeys }: Decoded<'QueryRegionRequest'>,
-  call: Call,
+  call: ServerCall,
 ): Promise<Encodable<'QueryRegionResponse'>> {
   checkCount(ids.length + keys.length + prevKeys.length);
-  const regions = new Map<number, Found>();
-  const idsOf = async <T>(items: readonly T[], find: (call: Call, item: T) => Promise<Found>) => {
+  const regions = new Map<number, WireRegion>();
+  const idsOf = async <T>(
+    items: readonly T[],
+    find: (call: ServerCall, item: T) => Promise<WireRegion>,
+  ) => {
     const found = await Promise.all(items.map((item) => find(call, item)));
     for (const each of found) if (each.region) regions.set(each.region.id ?? 0, each);
     return found.map(({ region }) => region?.id ?? 0);
@@ -97,35 +100,35 @@ async function query(
   return { keyIdMap, prevKeyIdMap, regionsById };
 }
 
-export const REGION_CALLS: Readonly<Record<string, Method>> = {
-  GetRegion: ofLeader(['GetRegionRequest', 'GetRegionResponse'], (asked, call) =>
+export const REGION_CALLS: Readonly<Record<string, RpcMethod>> = {
+  GetRegion: leaderMethod(['GetRegionRequest', 'GetRegionResponse'], (asked, call) =>
     byKey(call, asked.regionKey),
   ),
-  GetPrevRegion: ofLeader(['GetRegionRequest', 'GetRegionResponse'], (asked, call) =>
+  GetPrevRegion: leaderMethod(['GetRegionRequest', 'GetRegionResponse'], (asked, call) =>
     beforeKey(call, asked.regionKey),
   ),
-  GetRegionByID: ofLeader(['GetRegionByIDRequest', 'GetRegionResponse'], (asked, call) =>
+  GetRegionByID: leaderMethod(['GetRegionByIDRequest', 'GetRegionResponse'], (asked, call) =>
     byId(call, asked.regionId),
   ),
   QueryRegion: {
-    ...ofLeader(['QueryRegionRequest', 'QueryRegionResponse'], query),
+    ...leaderMethod(['QueryRegionRequest', 'QueryRegionResponse'], query),
     isStream: true,
   },
-  ScanRegions: ofLeader(['ScanRegionsRequest', 'ScanRegionsResponse'], async (asked, call) => {
+  ScanRegions: leaderMethod(['ScanRegionsRequest', 'ScanRegionsResponse'], async (asked, call) => {
     const { found } = await scan(call, asked, asked.limit);
     const regionMetas = found.map(({ region }) => region ?? {});
     return { regions: found, regionMetas, leaders: found.map(({ leader }) => leader ?? {}) };
   }),
-  BatchScanRegions: ofLeader(
+  BatchScanRegions: leaderMethod(
     ['BatchScanRegionsRequest', 'BatchScanRegionsResponse'],
     async ({ ranges, limit, containAllKeyRange }, call) => {
       checkCount(ranges.length);
-      const regions = new Map<unknown, Found>();
+      const regions = new Map<unknown, WireRegion>();
       for (const range of ranges) {
         if (limit > 0 && regions.size >= limit) break;
         const { found, isWhole } = await scan(call, range, limit);
         if (containAllKeyRange && !isWhole)
-          throw new Refusal('PD knows no Region for a part of these ranges yet.');
+          throw new RequestRefusal('PD knows no Region for a part of these ranges yet.');
         for (const each of found) regions.set(each.region?.id, each);
       }
       return { regions: [...regions.values()].slice(0, limit > 0 ? limit : undefined) };

@@ -3,7 +3,7 @@
 // @ci
 import { once } from 'node:events';
 import { afterEach, expect, test, vi } from 'vitest';
-import type { DoorClient, Route } from '../../testing/playground/door-client.ts';
+import type { GrpcTestClient, StoreRoute } from '../../testing/playground/grpc-test-client.ts';
 import {
   replayProblem,
   testPlayground,
@@ -30,7 +30,7 @@ async function run(line: string): Promise<void> {
   expect(await running.playground.run(line)).toMatchObject({ ok: true });
 }
 
-async function prewrite(client: DoorClient, key: string, value: string) {
+async function prewrite(client: GrpcTestClient, key: string, value: string) {
   const startVersion = await client.timestamp();
   const route = await client.route('txn', key);
   const asked = { mutations: [{ key, value }], primaryLock: key, startVersion, lockTtl: 60_000 };
@@ -38,7 +38,7 @@ async function prewrite(client: DoorClient, key: string, value: string) {
   return { route, startVersion };
 }
 
-async function commit(client: DoorClient, key: string, value: string): Promise<number> {
+async function commit(client: GrpcTestClient, key: string, value: string): Promise<number> {
   const { route, startVersion } = await prewrite(client, key, value);
   const commitVersion = await client.timestamp();
   const answer = await client.store(route, 'Commit', { keys: [key], startVersion, commitVersion });
@@ -293,7 +293,7 @@ test('a fair lock that has to give up says so in its result', async () => {
 
 test('a program splits a Region at its keys, and has PD scatter the parts', async () => {
   const { client } = await start();
-  const split = (route: Route, splitKeys: string[]) =>
+  const split = (route: StoreRoute, splitKeys: string[]) =>
     client.store(route, 'SplitRegion', { splitKeys }, 'SplitRegion');
   await client.timestamp();
   const route = await client.route('txn', 'a');

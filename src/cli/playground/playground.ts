@@ -1,6 +1,6 @@
 // Assembles a running playground (a cluster for real TiKV clients) from the cluster, its ports and its housekeeping.
 
-import type { Lab } from '../../lab/lab.ts';
+import type { ClusterLab } from '../../lab/lab.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import { plural } from '../../projections/state/format.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
@@ -11,15 +11,15 @@ import { composeTs } from '../../tikv/mvcc/timestamp.ts';
 import { getReady, startSegment } from './segment.ts';
 import { EncodedSplits } from './encoded-splits.ts';
 import { Housekeeping } from './housekeeping.ts';
-import { LiveCluster, PROGRAM, type LiveOptions } from './live-cluster.ts';
+import { PlaygroundCluster, PROGRAM, type PlaygroundClusterOptions } from './playground-cluster.ts';
 import { LockTags } from './lock-tags.ts';
 import { Notices } from './notices.ts';
 import { Ports } from './ports.ts';
 import { SpaceGuesses } from './space-guesses.ts';
-import type { PlaygroundStatus, Steering } from './steering.ts';
+import type { PlaygroundStatus, PlaygroundControl } from './playground-control.ts';
 import { Codec } from './wire/codec.ts';
 
-export interface PlaygroundOptions extends Omit<LiveOptions, 'onTick'> {
+export interface PlaygroundOptions extends Omit<PlaygroundClusterOptions, 'onTick'> {
   readonly seed: number;
   readonly cluster: ClusterConfig;
   /** The default is the newest. */
@@ -34,15 +34,19 @@ export interface PlaygroundOptions extends Omit<LiveOptions, 'onTick'> {
 /** A disconnected program's requests have finished after this long. */
 const SETTLE_MS = 500;
 
-export class Playground implements Steering {
-  readonly live: LiveCluster;
+export class Playground implements PlaygroundControl {
+  readonly live: PlaygroundCluster;
   readonly #options: PlaygroundOptions;
   readonly #ports: Ports;
   readonly #shift: bigint;
   readonly #notices: Notices;
   #settling: NodeJS.Timeout | undefined;
 
-  private constructor(options: PlaygroundOptions, live: LiveCluster, housekeeping: Housekeeping) {
+  private constructor(
+    options: PlaygroundOptions,
+    live: PlaygroundCluster,
+    housekeeping: Housekeeping,
+  ) {
     const origin = live.lab.world.cluster.program?.origin ?? 0;
     this.live = live;
     this.#options = options;
@@ -76,11 +80,11 @@ export class Playground implements Steering {
     const plan = { edition, seed, cluster };
     // The first election runs faster than the wall clock. A dry run measures by how much, so that PD's clock ends up
     // right.
-    const rehearsal = await startSegment(plan, () => undefined);
-    if (!(await getReady(rehearsal))) return null;
-    const origin = Date.now() - Math.ceil(rehearsal.lab.now());
+    const dryRun = await startSegment(plan, () => undefined);
+    if (!(await getReady(dryRun))) return null;
+    const origin = Date.now() - Math.ceil(dryRun.lab.now());
     const housekeeping = new Housekeeping(options.gcLifeTime);
-    const live = await LiveCluster.start(
+    const live = await PlaygroundCluster.start(
       { ...plan, cluster: { ...plan.cluster, program: { client: PROGRAM, origin } } },
       {
         ...options,
@@ -100,7 +104,7 @@ export class Playground implements Steering {
     return playground;
   }
 
-  get lab(): Lab {
+  get lab(): ClusterLab {
     return this.live.lab;
   }
 
@@ -113,7 +117,7 @@ export class Playground implements Steering {
   }
 
   /** Updates the ports before replying, so that a killed node's port is already closed. */
-  #act(work: (lab: Lab) => Promise<RunAnswer>): Promise<RunAnswer> {
+  #act(work: (lab: ClusterLab) => Promise<RunAnswer>): Promise<RunAnswer> {
     return this.live.inTurn(async (lab) => {
       const answer = await work(lab);
       await this.#ports.follow(lab.conductor.nodes);

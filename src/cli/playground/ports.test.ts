@@ -2,14 +2,14 @@
 
 import { connect } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { Services } from './call.ts';
+import type { PlaygroundServices } from './call.ts';
 import { Ports } from './ports.ts';
 
 test('a connection that took no timestamp, such as a health probe, closes unnoticed', async () => {
   const say = vi.fn();
   const onHangUp = vi.fn();
   const options = { host: '127.0.0.1', port: 0, say, onRefusal: say, onHangUp };
-  const ports = new Ports(options, {} as Services);
+  const ports = new Ports(options, {} as PlaygroundServices);
   onTestFinished(() => ports.close());
   await ports.follow(new Map([['pd1', 'up']]));
   const probe = connect(ports.numberOf('pd1')!, options.host).resume();

@@ -3,9 +3,9 @@
 
 import { once } from 'node:events';
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
-import type { NodeStatuses } from '../../sim/commands/refusing.ts';
+import type { NodeStatuses } from '../../sim/commands/validation.ts';
 import { parseNodeId, PD_NODE, type NodeId } from '../../tikv/ids.ts';
-import type { PortKind, Services } from './call.ts';
+import type { PortKind, PlaygroundServices } from './call.ts';
 import { GrpcServer } from './grpc-server.ts';
 import { httpServer, type HttpApi } from './http-server.ts';
 import { PD_API } from './http-pd.ts';
@@ -44,12 +44,12 @@ interface Port {
 
 export class Ports {
   readonly #options: PortsOptions;
-  readonly #services: Services;
+  readonly #services: PlaygroundServices;
   readonly #ports: Port[] = [];
   readonly #inFlight = { requests: 0, bytes: 0 };
   #seen: NodeStatuses | null = null;
 
-  constructor(options: PortsOptions, services: Omit<Services, 'portOf'>) {
+  constructor(options: PortsOptions, services: Omit<PlaygroundServices, 'portOf'>) {
     this.#options = options;
     this.#services = { ...services, portOf: (node, kind) => this.numberOf(node, kind) };
   }

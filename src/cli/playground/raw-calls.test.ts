@@ -2,12 +2,12 @@
 
 import { beforeAll, beforeEach, expect, test } from 'vitest';
 import { crc64 } from '../../base/crc64.ts';
-import type { DoorClient, Route } from '../../testing/playground/door-client.ts';
+import type { GrpcTestClient, StoreRoute } from '../../testing/playground/grpc-test-client.ts';
 import { testPlayground } from '../../testing/playground/test-playground.ts';
 import type { Decoded, Encodable } from './wire/codec.ts';
 
-let client: DoorClient;
-let route: Route;
+let client: GrpcTestClient;
+let route: StoreRoute;
 
 beforeAll(async () => {
   const running = await testPlayground();

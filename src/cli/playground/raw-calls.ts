@@ -11,38 +11,39 @@ import {
   type RawResponse,
 } from '../../tikv/raftstore/message.ts';
 import { SCAN_MAX } from '../../tikv/raftstore/raw-data.ts';
-import { batchable, method, send, type Call, type Method } from './call.ts';
+import { batchable, method, send, type ServerCall, type RpcMethod } from './call.ts';
 import { RANGES_MAX } from './limits.ts';
 import { regionRefusal } from './store-errors.ts';
 import {
-  boundOf,
+  checkedBound,
   capped,
   checkSpace,
   contextOf,
-  edgesOf,
-  keyOf,
+  checkedRange,
+  checkedKey,
   keysLookedUp,
-  keysOf,
-  takeRoom,
+  checkedKeys,
+  reserveSpace,
 } from './store-request.ts';
-import { lacks, Refusal, type Decoded } from './wire/codec.ts';
+import { unsupported, RequestRefusal, type Decoded } from './wire/codec.ts';
 
 interface RawCall {
   readonly context: Decoded<'Context'>;
   readonly cf?: string;
 }
 
-function checkRanges({ rpc }: Call, ranges: readonly unknown[]): void {
-  if (ranges.length > RANGES_MAX) throw new Refusal(`${rpc} takes at most ${RANGES_MAX} ranges.`);
+function checkRanges({ rpc }: ServerCall, ranges: readonly unknown[]): void {
+  if (ranges.length > RANGES_MAX)
+    throw new RequestRefusal(`${rpc} takes at most ${RANGES_MAX} ranges.`);
 }
 
 async function ask<Request extends RawRequest>(
-  call: Call,
+  call: ServerCall,
   { context: wire, cf = '' }: RawCall,
   request: Request,
 ): Promise<Extract<RawResponse, { type: Request['type'] }>> {
   if (cf !== '' && cf !== 'default')
-    throw lacks(`the column family ${cf.slice(0, 40)} for raw keys`);
+    throw unsupported(`the column family ${cf.slice(0, 40)} for raw keys`);
   const context = contextOf(call, wire, isRawRead(request) ? 'raw-read' : 'other');
   const message = { type: 'kv-request', context, request } as const;
   const space = 'space' in request ? 'txn' : 'raw';
@@ -61,58 +62,62 @@ async function ask<Request extends RawRequest>(
 const pairsOnWire = (pairs: readonly RawPair[]) => pairs.map(([key, value]) => ({ key, value }));
 
 async function scan(
-  call: Call,
+  call: ServerCall,
   asked: RawCall & { readonly keyOnly: boolean; readonly reverse: boolean },
   range: { readonly startKey: Bytes; readonly endKey: Bytes; readonly limit: number },
 ) {
   const { pairs } = await ask(call, asked, {
     type: 'raw-scan',
-    startKey: boundOf(range.startKey),
-    endKey: boundOf(range.endKey),
+    startKey: checkedBound(range.startKey),
+    endKey: checkedBound(range.endKey),
     limit: capped(range.limit),
     ...(asked.reverse && { reverse: true }),
     ...(asked.keyOnly && { keyOnly: true }),
   });
   // A client treats a short response as the end of the Region, and would skip the rest.
   if (pairs.length === SCAN_MAX && range.limit > SCAN_MAX)
-    throw new Refusal(`A raw scan returns at most ${SCAN_MAX} pairs. Use a smaller limit.`);
+    throw new RequestRefusal(`A raw scan returns at most ${SCAN_MAX} pairs. Use a smaller limit.`);
   return pairsOnWire(pairs);
 }
 
-export const RAW_CALLS: Readonly<Record<string, Method>> = {
+export const RAW_CALLS: Readonly<Record<string, RpcMethod>> = {
   RawGet: batchable('RawGet', 13, async (asked, call) => {
-    const { value } = await ask(call, asked, { type: 'raw-get', key: keyOf(asked.key) });
+    const { value } = await ask(call, asked, { type: 'raw-get', key: checkedKey(asked.key) });
     return { value, notFound: value === null };
   }),
   RawBatchGet: batchable('RawBatchGet', 14, async (asked, call) => {
-    const { pairs } = await ask(call, asked, { type: 'raw-batch-get', keys: keysOf(asked.keys) });
+    const { pairs } = await ask(call, asked, {
+      type: 'raw-batch-get',
+      keys: checkedKeys(asked.keys),
+    });
     return { pairs: pairsOnWire(pairs) };
   }),
   RawPut: batchable('RawPut', 15, async (asked, call) => {
-    await takeRoom(call, [asked]);
-    await ask(call, asked, { type: 'raw-put', key: keyOf(asked.key), value: asked.value });
+    await reserveSpace(call, [asked]);
+    await ask(call, asked, { type: 'raw-put', key: checkedKey(asked.key), value: asked.value });
     return {};
   }),
   RawBatchPut: batchable('RawBatchPut', 16, async (asked, call) => {
-    if (asked.ttls.some((ttl) => ttl !== 0)) throw lacks('the option ttls of RawBatchPutRequest');
-    await takeRoom(call, asked.pairs);
-    const pairs = [...new Map(asked.pairs.map(({ key, value }) => [keyOf(key), value]))];
+    if (asked.ttls.some((ttl) => ttl !== 0))
+      throw unsupported('the option ttls of RawBatchPutRequest');
+    await reserveSpace(call, asked.pairs);
+    const pairs = [...new Map(asked.pairs.map(({ key, value }) => [checkedKey(key), value]))];
     await ask(call, asked, { type: 'raw-batch-put', pairs });
     return {};
   }),
   RawDelete: batchable('RawDelete', 17, async (asked, call) => {
-    await ask(call, asked, { type: 'raw-delete', key: keyOf(asked.key) });
+    await ask(call, asked, { type: 'raw-delete', key: checkedKey(asked.key) });
     return {};
   }),
   RawBatchDelete: batchable('RawBatchDelete', 18, async (asked, call) => {
-    await ask(call, asked, { type: 'raw-batch-delete', keys: keysOf(asked.keys) });
+    await ask(call, asked, { type: 'raw-batch-delete', keys: checkedKeys(asked.keys) });
     return {};
   }),
   RawScan: batchable('RawScan', 19, async (asked, call) => ({
     kvs: await scan(call, asked, asked),
   })),
   RawDeleteRange: batchable('RawDeleteRange', 20, async (asked, call) => {
-    await ask(call, asked, { type: 'raw-delete-range', ...edgesOf(asked) });
+    await ask(call, asked, { type: 'raw-delete-range', ...checkedRange(asked) });
     return {};
   }),
   RawBatchScan: batchable('RawBatchScan', 21, async (asked, call) => {
@@ -130,7 +135,7 @@ export const RAW_CALLS: Readonly<Record<string, Method>> = {
     checkRanges(call, asked.ranges);
     const sum = { checksum: 0n, totalKvs: 0, totalBytes: 0 };
     for (const range of asked.ranges) {
-      const part = await ask(call, asked, { type: 'raw-checksum', ...edgesOf(range) });
+      const part = await ask(call, asked, { type: 'raw-checksum', ...checkedRange(range) });
       sum.checksum ^= BigInt(`0x${part.checksum}`);
       sum.totalKvs += part.totalKvs;
       sum.totalBytes += part.totalBytes;
@@ -138,10 +143,10 @@ export const RAW_CALLS: Readonly<Record<string, Method>> = {
     return sum;
   }),
   RawCompareAndSwap: method('RawCAS', async (asked, call) => {
-    await takeRoom(call, [asked]);
+    await reserveSpace(call, [asked]);
     const { succeeded, previous } = await ask(call, asked, {
       type: 'raw-cas',
-      key: keyOf(asked.key),
+      key: checkedKey(asked.key),
       previous: asked.previousNotExist ? null : asked.previousValue,
       value: asked.value,
     });
@@ -149,7 +154,7 @@ export const RAW_CALLS: Readonly<Record<string, Method>> = {
   }),
   // This deletes transactional keys, but like a raw write it bypasses locks and versions.
   KvDeleteRange: batchable('DeleteRange', 12, async (asked, call) => {
-    await ask(call, asked, { type: 'raw-delete-range', ...edgesOf(asked), space: 'txn' });
+    await ask(call, asked, { type: 'raw-delete-range', ...checkedRange(asked), space: 'txn' });
     return {};
   }),
 };

@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import { connect, type ClientHttp2Session, type ClientHttp2Stream } from 'node:http2';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Route } from '../../testing/playground/door-client.ts';
+import type { StoreRoute } from '../../testing/playground/grpc-test-client.ts';
 import {
   replayProblem,
   testPlayground,
@@ -27,11 +27,14 @@ afterEach(async () => {
 
 const NOTHING = Buffer.alloc(0);
 
-const putOf = ({ context }: Route, value: string): Uint8Array =>
+const putOf = ({ context }: StoreRoute, value: string): Uint8Array =>
   asOnlyField(15, running.client.codec.encode('RawPutRequest', { context, key: 'k', value }));
 
 /** The error of each command, or null if its answer names no command. */
-async function errorsOf({ address }: Route, commands: Uint8Array[]): Promise<(string | null)[]> {
+async function errorsOf(
+  { address }: StoreRoute,
+  commands: Uint8Array[],
+): Promise<(string | null)[]> {
   const { client } = running;
   const answers = await client.batch(address, commands);
   return answers.map(({ bytes }) => bytes && client.codec.decode('RawPutResponse', bytes).error);
@@ -182,7 +185,7 @@ test('a store refuses the id of another cluster, and keyspaces', async () => {
   const { client } = running;
   const route = await client.route('raw', 'k');
   const { clusterId } = (await client.pd('GetMembers', {})).header;
-  const errorWith = async (more: Route['context']): Promise<string> =>
+  const errorWith = async (more: StoreRoute['context']): Promise<string> =>
     (await client.store(route, 'RawGet', { context: { ...route.context, ...more } })).error;
   expect(await errorWith({ clusterId, keyspaceId: 0xffff_ffff })).toBe('');
   expect(await errorWith({ clusterId: 7 })).toContain('mismatch cluster id');

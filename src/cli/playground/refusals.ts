@@ -3,13 +3,13 @@
 
 import { status } from '@grpc/grpc-js';
 import { errorText } from '../../base/assert.ts';
-import { Unavailable } from './live-cluster.ts';
+import { Unavailable } from './playground-cluster.ts';
 import { HeaderRefusal } from './pd-request.ts';
 import { keyErrorOnWire, RegionRefusal } from './store-errors.ts';
 import { KeyRefusal } from './txn-request.ts';
-import { fieldsOf, Malformed, Refusal, type MessageName } from './wire/codec.ts';
+import { fieldsOf, MalformedMessage, RequestRefusal, type MessageName } from './wire/codec.ts';
 
-interface Refused {
+interface RefusedCall {
   readonly response: MessageName;
   readonly requestBytes: number;
   readonly isBatched: boolean;
@@ -29,10 +29,10 @@ export const hasRegionError = (response: MessageName): boolean =>
   kindOf(response, 'regionError') !== undefined;
 
 /** The answer that reports an error. Null if the call has to fail as a whole. */
-export function answerFor(error: unknown, refused: Refused): object | null {
+export function answerFor(error: unknown, refused: RefusedCall): object | null {
   if (error instanceof RegionRefusal) return hasRegionError(refused.response) ? error : null;
   if (error instanceof HeaderRefusal) return { header: error.header };
-  if (error instanceof Refusal || (error instanceof Malformed && refused.isBatched))
+  if (error instanceof RequestRefusal || (error instanceof MalformedMessage && refused.isBatched))
     return inWords(error.message, refused);
   if (!(error instanceof KeyRefusal)) return null;
   if (kindOf(refused.response, 'error') === 'string') return { error: error.message };
@@ -43,7 +43,10 @@ export function answerFor(error: unknown, refused: Refused): object | null {
   }
 }
 
-function inWords(message: string, { response, requestBytes, isBatched }: Refused): object | null {
+function inWords(
+  message: string,
+  { response, requestBytes, isBatched }: RefusedCall,
+): object | null {
   // Python treats any response to a raw scan as a success. Like Rust, it sends no batches and does not retry this call.
   if (response === 'RawScanResponse' && !isBatched) return null;
   // This is the only Region error at which Go, Rust and Python all stop, and each of them reports its message.
@@ -67,11 +70,11 @@ const inKeyErrors = (errors: readonly object[]): object => ({
   pairs: [{ error: errors[0] }],
 });
 
-export function statusOf(error: unknown): { code: status; details: string } {
+export function grpcStatusOf(error: unknown): { code: status; details: string } {
   const details = errorText(error);
   if (error instanceof Unavailable) return { code: status.UNAVAILABLE, details };
-  if (error instanceof Malformed) return { code: status.INVALID_ARGUMENT, details };
-  if (error instanceof Refusal) return { code: status.FAILED_PRECONDITION, details };
+  if (error instanceof MalformedMessage) return { code: status.INVALID_ARGUMENT, details };
+  if (error instanceof RequestRefusal) return { code: status.FAILED_PRECONDITION, details };
   if (error instanceof RegionRefusal) return { code: status.RESOURCE_EXHAUSTED, details };
   return { code: status.INTERNAL, details: `This is a bug in Loom: ${details}` };
 }
@@ -80,5 +83,5 @@ export function statusOf(error: unknown): { code: status; details: string } {
 export function noticeOf(error: unknown): string | null {
   if (error instanceof RegionRefusal) return error.notice;
   if (error instanceof KeyRefusal || error instanceof Unavailable) return null;
-  return statusOf(error).details;
+  return grpcStatusOf(error).details;
 }

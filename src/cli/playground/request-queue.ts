@@ -2,12 +2,12 @@
 // the next, so a timestamp would wait for everything that entered with it. Stores therefore get a limited amount at a
 // time. The ports limit the queue's length with `IN_FLIGHT_MAX`.
 
-import { keysAsked } from '../../projections/topics/programs/wire.ts';
+import { requestKeys } from '../../projections/topics/programs/wire.ts';
 import type { OutsideRequest } from '../../tikv/client/outside.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { CommandSize } from './command-size.ts';
 
-export interface Queued {
+export interface QueuedRequest {
   readonly request: OutsideRequest;
   readonly size: CommandSize;
 }
@@ -22,14 +22,14 @@ const WRITE_TIME: Micros = 5000;
 /** Time for the calls that piled up behind a full share, so that they do not wait for the next one too. */
 const REST: Micros = 6000;
 
-function workOf({ request: { message }, size }: Queued): number {
+function workOf({ request: { message }, size }: QueuedRequest): number {
   const scanned = 'request' in message && 'limit' in message.request ? message.request.limit : 0;
   // A scan often finds far fewer keys than its limit, so one alone does not fill a round.
   const scanning = Math.min(scanned / SCANNED_PER_KEY, WORK_PER_ROUND / 2);
-  return keysAsked(message).length + size.bytes / BYTES_PER_KEY + scanning;
+  return requestKeys(message).length + size.bytes / BYTES_PER_KEY + scanning;
 }
 
-export const isLarge = (queued: Queued): boolean => workOf(queued) > SMALL_WORK_MAX;
+export const isLarge = (queued: QueuedRequest): boolean => workOf(queued) > SMALL_WORK_MAX;
 
 class Lane<Item> {
   readonly waiting: { readonly item: Item; readonly work: number }[] = [];
@@ -54,7 +54,7 @@ class Lane<Item> {
   }
 }
 
-export class RequestQueue<Item extends Queued> {
+export class RequestQueue<Item extends QueuedRequest> {
   readonly #toPd: Item[] = [];
   /** Small requests have their own lane, so that they can overtake another program's bulk load. */
   readonly #small = new Lane<Item>();

@@ -1,9 +1,9 @@
 // Starts a playground's segments (consecutive recordings). Each new one begins from the previous one's disks, with the
 // same faults and the same leaders.
 
-import { Lab } from '../../lab/lab.ts';
+import { ClusterLab } from '../../lab/lab.ts';
 import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
-import { leaderOf, replicasOf } from '../../projections/topics/cluster/questions.ts';
+import { leaderOf, replicasOf } from '../../projections/topics/cluster/selectors.ts';
 import type { World } from '../../projections/state/world.ts';
 import { clusterAfter } from '../../sim/cluster-after.ts';
 import type { Command } from '../../sim/command.ts';
@@ -11,15 +11,15 @@ import { Conductor } from '../../sim/conductor.ts';
 import type { Hosts } from '../../sim/host.ts';
 import { memoryHosts, type MemoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { planOf, type Plan } from '../../sim/recording.ts';
-import { standingFaults } from '../../sim/standing-faults.ts';
+import { planOf, type ClusterStart } from '../../sim/recording.ts';
+import { activeFaultCommands } from '../../sim/active-faults.ts';
 import { microsOf } from '../../tikv/config.ts';
 import type { DiskImage } from '../../tikv/disk.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { advanceOneTurn, Breaks, nextTurn } from './turns.ts';
 
-export interface Segment {
-  readonly lab: Lab;
+export interface PlaygroundSegment {
+  readonly lab: ClusterLab;
   readonly hosts: MemoryHosts;
 }
 
@@ -35,12 +35,12 @@ const STORE_START: Micros = 10_000;
 
 /** `hosts` must hold the plan's disks. */
 export async function startSegment(
-  plan: Plan,
+  plan: ClusterStart,
   onRecords: OnRecords,
   hosts = memoryHosts({ images: plan.base ?? [] }),
-): Promise<Segment> {
+): Promise<PlaygroundSegment> {
   const breaks = new Breaks();
-  const lab = new Lab({ loom: 'playground', build: __BUILD_ID__, edition: plan.edition });
+  const lab = new ClusterLab({ loom: 'playground', build: __BUILD_ID__, edition: plan.edition });
   if (plan.base !== undefined) lab.begin(plan.base);
   const take: OnRecords = (records) => {
     lab.take(records);
@@ -66,7 +66,7 @@ function pdKnowsLeader(world: World, region: RegionId): boolean {
 }
 
 /** Runs a new cluster at full speed until PD knows every store and every leader. False if that never happens. */
-export async function getReady({ lab: { conductor, world } }: Segment): Promise<boolean> {
+export async function getReady({ lab: { conductor, world } }: PlaygroundSegment): Promise<boolean> {
   const isReady = (): boolean =>
     Object.keys(world.pd.stores).length >= world.cluster.stores &&
     Object.keys(world.regions).length > 0 &&
@@ -80,16 +80,16 @@ export async function getReady({ lab: { conductor, world } }: Segment): Promise<
   return true;
 }
 
-export interface Handover {
+export interface SegmentHandover {
   /** When the next segment begins. The default is the end of this one. */
   readonly begins?: Micros;
   readonly firstReserved?: number | undefined;
 }
 
 async function nextPlan(
-  { lab, hosts }: Segment,
-  { begins = lab.conductor.now, firstReserved }: Handover,
-): Promise<Plan> {
+  { lab, hosts }: PlaygroundSegment,
+  { begins = lab.conductor.now, firstReserved }: SegmentHandover,
+): Promise<ClusterStart> {
   const recording = lab.conductor.recording();
   const base: [NodeId, DiskImage][] = [];
   const breaks = new Breaks();
@@ -106,7 +106,7 @@ async function nextPlan(
 }
 
 /** A store counts all its data when it starts, which is slow but produces few records, so each store gets its own turn. */
-async function startStores({ conductor, journal }: Lab): Promise<void> {
+async function startStores({ conductor, journal }: ClusterLab): Promise<void> {
   const end = conductor.now + STORE_START;
   const started = (): number => journal.ofType('raftstore/store-started').length;
   const breaks = new Breaks();
@@ -123,10 +123,10 @@ async function startStores({ conductor, journal }: Lab): Promise<void> {
  * not run again.
  */
 export async function nextSegment(
-  segment: Segment,
+  segment: PlaygroundSegment,
   onRecords: OnRecords,
-  handover: Handover = {},
-): Promise<Segment> {
+  handover: SegmentHandover = {},
+): Promise<PlaygroundSegment> {
   const { lab, hosts } = segment;
   const recording = lab.conductor.recording();
   const leaders = Object.keys(lab.world.regions).flatMap((id): [RegionId, NodeId][] => {
@@ -141,7 +141,7 @@ export async function nextSegment(
     [...lab.conductor.nodes].flatMap(([node, each]) => (each === status ? [{ type, node }] : []));
   const faults = [
     ...having('destroyed', 'destroy'),
-    ...(await standingFaults(recording)),
+    ...(await activeFaultCommands(recording)),
     ...having('paused', 'pause'),
   ];
   for (const fault of faults) await conductor.give(fault);
@@ -152,7 +152,7 @@ export async function nextSegment(
 }
 
 async function restoreLeaders(
-  { conductor, world }: Lab,
+  { conductor, world }: ClusterLab,
   leaders: readonly [RegionId, NodeId][],
 ): Promise<void> {
   const { settings } = world;

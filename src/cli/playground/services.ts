@@ -4,7 +4,7 @@ import { parseNodeId } from '../../tikv/ids.ts';
 import { SLOW_SCORE } from '../../tikv/pd/slow-store.ts';
 import { regionsOverlap } from '../../tikv/raftstore/region.ts';
 import { lowestSafeTs } from '../../tikv/txn/stale-read.ts';
-import { batchable, method, type Call, type Method } from './call.ts';
+import { batchable, method, type ServerCall, type RpcMethod } from './call.ts';
 import { endInEngine, startInEngine } from './key-spaces.ts';
 import { ETCD_MEMBERS, ETCD_RANGE, META_STORAGE_GET, PD_CALLS } from './pd-calls.ts';
 import { REGION_CALLS } from './pd-regions.ts';
@@ -13,16 +13,16 @@ import { SAFE_POINT_CALLS } from './safe-point-calls.ts';
 import { PD_SPLIT_CALLS, SPLIT_REGION } from './split-calls.ts';
 import { checkContext } from './store-request.ts';
 import { TXN_CALLS } from './txn-calls.ts';
-import { lacks, type Decoded, type Encodable, type MessageName } from './wire/codec.ts';
+import { unsupported, type Decoded, type Encodable, type MessageName } from './wire/codec.ts';
 
 /** Methods by their service's full name, and then by method name. */
-export type ServiceTable = Readonly<Record<string, Readonly<Record<string, Method>>>>;
+export type ServiceTable = Readonly<Record<string, Readonly<Record<string, RpcMethod>>>>;
 
 /** Clients retry a call that fails as a whole, so these are refused inside the response, where the message gets through. */
-const refused = (response: MessageName, batch?: number): Method => ({
+const refused = (response: MessageName, batch?: number): RpcMethod => ({
   request: null,
   response,
-  handle: (_, { rpc }) => Promise.reject(lacks(`the call ${rpc}`)),
+  handle: (_, { rpc }) => Promise.reject(unsupported(`the call ${rpc}`)),
   ...(batch !== undefined && { batch }),
 });
 
@@ -34,14 +34,14 @@ const HEALTH = {
 };
 
 /** The score is the one in the store's last heartbeat. A store measures it only while PD looks for slow stores. */
-export function healthFeedbackOf({ live, node }: Call): Encodable<'HealthFeedback'> {
+export function healthFeedbackOf({ live, node }: ServerCall): Encodable<'HealthFeedback'> {
   const storeId = parseNodeId(node)?.number ?? 0;
   const slowScore = live.lab.world.pd.stats[storeId]?.slowScore ?? SLOW_SCORE.well;
   return { storeId, feedbackSeqNo: live.now, slowScore };
 }
 
 /** client-go asks every store every two seconds, so the answer comes from the journal and adds nothing to the recording. */
-async function storeSafeTs({ keyRange }: Decoded<'StoreSafeTSRequest'>, call: Call) {
+async function storeSafeTs({ keyRange }: Decoded<'StoreSafeTSRequest'>, call: ServerCall) {
   await call.live.reach(call.node, call.caller);
   const startKey = startInEngine('txn', keyRange.startKey);
   const endKey = endInEngine('txn', keyRange.endKey);
@@ -51,7 +51,7 @@ async function storeSafeTs({ keyRange }: Decoded<'StoreSafeTSRequest'>, call: Ca
   return { safeTs: lowestSafeTs(replicas.map(({ safeTs }) => safeTs)) };
 }
 
-export const TIKV_CALLS: Readonly<Record<string, Method>> = {
+export const TIKV_CALLS: Readonly<Record<string, RpcMethod>> = {
   ...RAW_CALLS,
   ...TXN_CALLS,
   SplitRegion: SPLIT_REGION,
@@ -92,5 +92,9 @@ export const PD_SERVICES: ServiceTable = {
 };
 
 /** Decodes a request and carries it out. */
-export const handle = async (called: Method, bytes: Uint8Array, call: Call): Promise<object> =>
+export const handle = async (
+  called: RpcMethod,
+  bytes: Uint8Array,
+  call: ServerCall,
+): Promise<object> =>
   called.handle((called.request && call.codec.decode(called.request, bytes)) as never, call);

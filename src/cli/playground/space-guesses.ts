@@ -9,21 +9,21 @@ import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 import type { Peer, Region } from '../../tikv/raftstore/region.ts';
 import { hasTwoViews, reachesInto, type Connection } from './key-spaces.ts';
 
-export interface Guess {
+export interface KeySpaceGuess {
   readonly space: KeySpace;
   /** True if nothing suggests the other space, in which case the peers keep their ids. */
   readonly isTrusted: boolean;
 }
 
 /** The parts of a store request that show how it was routed. */
-export interface Routed {
+export interface RoutedRequest {
   readonly space: KeySpace;
   readonly peerId: number;
   /** The keys that its client may have looked up. */
   readonly keys: () => readonly Bytes[];
 }
 
-interface Lookup extends Guess {
+interface Lookup extends KeySpaceGuess {
   readonly connection: Connection | null;
   readonly isCorrected: boolean;
 }
@@ -37,13 +37,13 @@ export const OTHER = { raw: 'txn', txn: 'raw' } as const;
 export const markIn = (peerId: number): number =>
   peerId < MARKS.txn + MARK_STEP ? peerId - (peerId % MARK_STEP) : 0;
 
-export const markFor = ({ space, isTrusted }: Guess, region: Region): number =>
+export const markFor = ({ space, isTrusted }: KeySpaceGuess, region: Region): number =>
   !isTrusted && hasTwoViews(region) ? MARKS[space] : 0;
 
 export const marked = (peer: Peer, mark: number): Peer => ({ ...peer, id: peer.id + mark });
 
 /** Only a raw client can have asked for such a key. */
-export const isPlain = (key: Bytes): boolean => key !== '' && decodeBytes(key) === null;
+export const isUnencoded = (key: Bytes): boolean => key !== '' && decodeBytes(key) === null;
 
 export class SpaceGuesses {
   readonly #isUsed = { raw: false, txn: false };
@@ -55,8 +55,8 @@ export class SpaceGuesses {
     this.#isUsed.txn = true;
   }
 
-  forKey(connection: Connection, key: Bytes): Guess {
-    if (isPlain(key)) {
+  forKey(connection: Connection, key: Bytes): KeySpaceGuess {
+    if (isUnencoded(key)) {
       connection.space ??= 'raw';
       return { space: 'raw', isTrusted: true };
     }
@@ -71,7 +71,7 @@ export class SpaceGuesses {
   }
 
   /** Guesses for a Region that was looked up by its id. */
-  forRegion(connection: Connection, region: Region): Guess {
+  forRegion(connection: Connection, region: Region): KeySpaceGuess {
     const likely = this.#likelySpace(connection);
     const space = connection.space ?? (reachesInto(likely, region) ? likely : OTHER[likely]);
     return { space, isTrusted: !this.#isUsed[OTHER[space]] };
@@ -81,20 +81,20 @@ export class SpaceGuesses {
    * Whether the request was routed by a correct guess. If not, its client's next lookup gets the other answer. `region`
    * is undefined if the request's version of it is unknown, in which case the store refuses the request anyway.
    */
-  check(routed: Routed, region: Region | undefined): boolean {
+  check(routed: RoutedRequest, region: Region | undefined): boolean {
     const { space } = routed;
     this.#isUsed[space] = true;
     if (!this.#isMisrouted(routed, region)) return true;
     for (const each of routed.keys().slice(0, LOOKUPS_KEPT)) {
       const key = space === 'raw' ? each : encodeBytes(each);
       const connection = this.#lookups.get(key)?.connection ?? null;
-      if (!isPlain(key))
+      if (!isUnencoded(key))
         this.#remember(key, { space, isTrusted: false, connection, isCorrected: true });
     }
     return false;
   }
 
-  #isMisrouted({ space, peerId, keys }: Routed, region: Region | undefined): boolean {
+  #isMisrouted({ space, peerId, keys }: RoutedRequest, region: Region | undefined): boolean {
     const mark = markIn(peerId);
     if (mark !== 0) return mark !== MARKS[space];
     if (region === undefined) return false;

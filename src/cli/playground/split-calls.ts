@@ -11,48 +11,48 @@ import type { RegionAndLeader } from '../../tikv/pd/message.ts';
 import { boundOf, justBefore, type KeySpace } from '../../tikv/raftstore/key-space.ts';
 import type { RegionError } from '../../tikv/raftstore/message.ts';
 import { peerById, regionHolds, type Region } from '../../tikv/raftstore/region.ts';
-import { method, type Call, type Method } from './call.ts';
+import { method, type ServerCall, type RpcMethod } from './call.ts';
 import { regionOnWire, startInEngine } from './key-spaces.ts';
 import { checkCount } from './pd-regions.ts';
-import { beliefs, HeaderRefusal, ofLeader } from './pd-request.ts';
-import { statusOf } from './refusals.ts';
-import { isPlain, OTHER } from './space-guesses.ts';
+import { leaderPdState, HeaderRefusal, leaderMethod } from './pd-request.ts';
+import { grpcStatusOf } from './refusals.ts';
+import { isUnencoded, OTHER } from './space-guesses.ts';
 import { regionRefusal } from './store-errors.ts';
-import { checkSpace, contextOf, keysOf } from './store-request.ts';
-import { Refusal, type Decoded, type Encodable } from './wire/codec.ts';
+import { checkSpace, contextOf, checkedKeys } from './store-request.ts';
+import { RequestRefusal, type Decoded, type Encodable } from './wire/codec.ts';
 
 /** A split or a report to PD that takes longer has run into a fault. */
-const PATIENCE: Micros = 2_000_000;
-const LOOK_MS = 5;
+const TIMEOUT: Micros = 2_000_000;
+const POLL_MS = 5;
 /** A Region may split by its size, or change its leader, just when PD asks it to split. */
 const SPLIT_ATTEMPTS = 3;
 
-async function give({ live }: Call, command: Command) {
+async function issue({ live }: ServerCall, command: Command) {
   const answer = await live.inTurn((lab) => lab.give(command));
   live.wake();
   return answer;
 }
 
 /** Returns false if the condition does not become true in time. */
-async function comesTrue({ live, caller }: Call, holds: () => boolean): Promise<boolean> {
+async function waitUntil({ live, caller }: ServerCall, holds: () => boolean): Promise<boolean> {
   const since = live.now;
   while (!holds()) {
-    if (caller.cancelled || live.now - since >= PATIENCE) return false;
-    await sleep(LOOK_MS, null, { ref: false });
+    if (caller.cancelled || live.now - since >= TIMEOUT) return false;
+    await sleep(POLL_MS, null, { ref: false });
     live.wake();
   }
   return true;
 }
 
-const replicasOn = ({ live, node }: Call) => live.lab.world.replicas[node] ?? {};
+const replicasOn = ({ live, node }: ServerCall) => live.lab.world.replicas[node] ?? {};
 
-const regionOn = (call: Call, isIt: (region: Region) => boolean): Region | undefined =>
+const regionOn = (call: ServerCall, isIt: (region: Region) => boolean): Region | undefined =>
   Object.values(replicasOn(call))
     .flatMap(({ described }) => described ?? [])
     .find(isIt);
 
 /** Why the called store cannot split this version of the Region. Null if it can. */
-function obstacle(call: Call, regionId: number, version: number): RegionError | null {
+function splitError(call: ServerCall, regionId: number, version: number): RegionError | null {
   const replica = replicasOn(call)[regionId];
   if (!replica?.described) return { type: 'RegionNotFound', regionId };
   const { described: region, role, leaderId } = replica;
@@ -63,41 +63,41 @@ function obstacle(call: Call, regionId: number, version: number): RegionError | 
 }
 
 /** Splits at each of these bounds, in as many commands as needed. Returns false if a fault interferes. */
-async function splitAt(call: Call, bounds: readonly Bytes[]): Promise<boolean> {
+async function splitAt(call: ServerCall, bounds: readonly Bytes[]): Promise<boolean> {
   for (let i = 0; i < bounds.length; i += SPLIT_KEYS_MAX) {
     const keys = bounds.slice(i, i + SPLIT_KEYS_MAX);
     const holder = () => regionOn(call, (region) => regionHolds(region, keys[0]!))?.id ?? 0;
     // The rest of the keys may be in a new Region, which has to elect its leader first.
-    if (!(await comesTrue(call, () => replicasOn(call)[holder()]?.role === 'leader'))) return false;
+    if (!(await waitUntil(call, () => replicasOn(call)[holder()]?.role === 'leader'))) return false;
     const request = { type: 'split', policy: 'usekey', keys } as const;
     const region = holder();
     const version = () => replicasOn(call)[region]?.described?.epoch.version;
     const before = version();
-    const given = await give(call, { type: 'admin', node: call.node, region, request });
-    if (!given.ok) throw new Refusal(given.reason);
-    if (!(await comesTrue(call, () => version() !== before))) return false;
+    const result = await issue(call, { type: 'admin', node: call.node, region, request });
+    if (!result.ok) throw new RequestRefusal(result.reason);
+    if (!(await waitUntil(call, () => version() !== before))) return false;
   }
   return true;
 }
 
 async function split(
   asked: Decoded<'SplitRegionRequest'>,
-  call: Call,
+  call: ServerCall,
 ): Promise<Encodable<'SplitRegionResponse'>> {
   const space = asked.isRawKv ? 'raw' : 'txn';
   const { regionId, regionEpoch } = contextOf(call, asked.context, 'other');
-  const keys = keysOf(asked.splitKey === '' ? asked.splitKeys : [asked.splitKey]);
+  const keys = checkedKeys(asked.splitKey === '' ? asked.splitKeys : [asked.splitKey]);
   checkCount(keys.length);
   await call.live.reach(call.node, call.caller);
   checkSpace(call, asked.context, space, () => keys);
-  const error = obstacle(call, regionId, regionEpoch.version);
+  const error = splitError(call, regionId, regionEpoch.version);
   if (error !== null) throw regionRefusal(error, space, asked.context);
   const whole = replicasOn(call)[regionId]!.described!;
   const bounds = keys
     .flatMap((key) => (key === '' ? [] : boundOf(space, key)))
     .filter((bound) => bound > whole.startKey && regionHolds(whole, bound))
     .toSorted();
-  if (bounds.length === 0) throw new Refusal('no valid key found for split.');
+  if (bounds.length === 0) throw new RequestRefusal('no valid key found for split.');
   const isDone = await splitAt(call, bounds);
   // Clients expect the Region before each key, and then the one after the last.
   const regions = [
@@ -111,11 +111,11 @@ async function split(
 
 export const SPLIT_REGION = method('SplitRegion', split);
 
-const knownToPd = ({ live }: Call, bound: Bytes): RegionAndLeader | undefined =>
+const knownToPd = ({ live }: ServerCall, bound: Bytes): RegionAndLeader | undefined =>
   Object.values(live.lab.world.pd.regions).find(({ region }) => regionHolds(region, bound));
 
 /** Returns the id of the Region that starts at this bound, once PD knows both parts. Null if a fault interferes. */
-async function splitForPd(call: Call, bound: Bytes): Promise<number | null> {
+async function splitForPd(call: ServerCall, bound: Bytes): Promise<number | null> {
   const isDone = (): boolean =>
     knownToPd(call, bound)?.region.startKey === bound &&
     knownToPd(call, justBefore(bound)) !== undefined;
@@ -123,13 +123,17 @@ async function splitForPd(call: Call, bound: Bytes): Promise<number | null> {
     if (attempt === SPLIT_ATTEMPTS || call.caller.cancelled) return null;
     const leader = knownToPd(call, bound)?.leader;
     if (leader) await splitAt({ ...call, node: storeNode(leader.storeId) }, [bound]);
-    await comesTrue(call, isDone);
+    await waitUntil(call, isDone);
   }
   return knownToPd(call, bound)?.region.id ?? null;
 }
 
 /** Splits from the last key backward until a fault interferes, and returns the ids of the Regions that start at the keys. */
-async function splitSpace(call: Call, space: KeySpace, keys: readonly Bytes[]): Promise<number[]> {
+async function splitSpace(
+  call: ServerCall,
+  space: KeySpace,
+  keys: readonly Bytes[],
+): Promise<number[]> {
   const ids: number[] = [];
   // The last key comes first, so that no Region is split again after its id was noted.
   for (const key of keys.toSorted().toReversed()) {
@@ -143,23 +147,27 @@ async function splitSpace(call: Call, space: KeySpace, keys: readonly Bytes[]): 
 const KINDS = { raw: 'raw', txn: 'transactional' } as const;
 
 /** The program may have received its response long ago, so the outcome is only printed in the terminal. */
-async function splitOtherSpace(call: Call, space: KeySpace, keys: readonly Bytes[]): Promise<void> {
+async function splitOtherSpace(
+  call: ServerCall,
+  space: KeySpace,
+  keys: readonly Bytes[],
+): Promise<void> {
   const unhurried = { ...call, caller: { cancelled: false } };
   const outcome = await splitSpace(unhurried, space, keys).then(
     (ids) => (ids.length === keys.length ? 'has split those too.' : 'could not split them all.'),
-    (error: unknown) => `could not split them. ${statusOf(error).details}`,
+    (error: unknown) => `could not split them. ${grpcStatusOf(error).details}`,
   );
   call.notices.add(`SplitRegions may have meant ${KINDS[space]} keys. PD ${outcome}`);
 }
 
 async function splitRegions(
   { splitKeys }: Decoded<'SplitRegionsRequest'>,
-  call: Call,
+  call: ServerCall,
 ): Promise<Encodable<'SplitRegionsResponse'>> {
-  const keys = keysOf(splitKeys).filter((key) => key !== '');
+  const keys = checkedKeys(splitKeys).filter((key) => key !== '');
   checkCount(keys.length);
-  await beliefs(call);
-  const isRaw = keys.some(isPlain);
+  await leaderPdState(call);
+  const isRaw = keys.some(isUnencoded);
   const space = isRaw ? 'raw' : call.encodedSplits.likelySpace(call.connection);
   const regionsId = await splitSpace(call, space, keys);
   if (!isRaw && regionsId.length > 0) {
@@ -172,9 +180,9 @@ async function splitRegions(
 }
 
 /** False if PD cannot scatter the Region now. */
-async function scatter(call: Call, region: number): Promise<boolean> {
-  const given = await give(call, { type: 'pd', request: { type: 'scatter-region', region } });
-  return given.ok || given.detail === 'already-scattered';
+async function scatter(call: ServerCall, region: number): Promise<boolean> {
+  const result = await issue(call, { type: 'pd', request: { type: 'scatter-region', region } });
+  return result.ok || result.detail === 'already-scattered';
 }
 
 const STATUSES = {
@@ -187,17 +195,17 @@ const STATUSES = {
   TIMEOUT: 'Timeout',
 } as const;
 
-export const PD_SPLIT_CALLS: Readonly<Record<string, Method>> = {
-  SplitRegions: ofLeader(['SplitRegionsRequest', 'SplitRegionsResponse'], splitRegions),
-  ScatterRegion: ofLeader(
+export const PD_SPLIT_CALLS: Readonly<Record<string, RpcMethod>> = {
+  SplitRegions: leaderMethod(['SplitRegionsRequest', 'SplitRegionsResponse'], splitRegions),
+  ScatterRegion: leaderMethod(
     ['ScatterRegionRequest', 'ScatterRegionResponse'],
     async ({ regionId, regionsId }, call) => {
       const ids = regionsId.length > 0 ? regionsId : [regionId];
       checkCount(ids.length);
-      await beliefs(call);
+      await leaderPdState(call);
       // A program asks right after the split, before the new Regions have reported to PD.
       const isKnown = (id: number): boolean => id in call.live.lab.world.pd.regions;
-      await comesTrue(call, () => ids.every(isKnown));
+      await waitUntil(call, () => ids.every(isKnown));
       const failed = [];
       for (const id of ids) if (!isKnown(id) || !(await scatter(call, id))) failed.push(id);
       if (regionsId.length === 0 && failed.length > 0)
@@ -206,10 +214,10 @@ export const PD_SPLIT_CALLS: Readonly<Record<string, Method>> = {
       return { finishedPercentage, failedRegionsId: failed };
     },
   ),
-  GetOperator: ofLeader(
+  GetOperator: leaderMethod(
     ['GetOperatorRequest', 'GetOperatorResponse'],
     async ({ regionId }, call) => {
-      const { ended, operators } = await beliefs(call);
+      const { ended, operators } = await leaderPdState(call);
       const newest = [...ended, ...Object.values(operators)].findLast(
         ({ plan }) => plan.regionId === regionId,
       );

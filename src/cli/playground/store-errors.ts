@@ -5,7 +5,7 @@ import type { RegionError } from '../../tikv/raftstore/message.ts';
 import type { PlainTxnError } from '../../tikv/txn/error.ts';
 import type { TxnAnswer } from '../../tikv/txn/message.ts';
 import { boundOnWire, reachesInto, regionOnWire } from './key-spaces.ts';
-import { Unavailable } from './live-cluster.ts';
+import { Unavailable } from './playground-cluster.ts';
 import { marked, markIn } from './space-guesses.ts';
 import type { Decoded, Encodable } from './wire/codec.ts';
 
@@ -90,13 +90,13 @@ function detailOf(
 }
 
 /** The plain form of an answer lets every number be "max", but only timestamps ever are. */
-export const countOf = (plain: number | 'max'): number => (plain === 'max' ? 0 : plain);
+export const plainCount = (plain: number | 'max'): number => (plain === 'max' ? 0 : plain);
 
 export const lockOnWire = (lock: PlainLock): Encodable<'LockInfo'> => ({
   ...lock,
   primaryLock: lock.primary,
-  lockTtl: countOf(lock.lockTtl),
-  txnSize: countOf(lock.txnSize),
+  lockTtl: plainCount(lock.lockTtl),
+  txnSize: plainCount(lock.txnSize),
 });
 
 /** @throws RegionRefusal for the one refusal that TiKV reports as a Region error. */
@@ -126,9 +126,11 @@ export function keyErrorOnWire(error: PlainTxnError): Encodable<'KeyError'> {
     case 'Deadlock': {
       const waitChain = error.waitChain.map((each) => ({
         ...each,
-        keyHash: countOf(each.keyHash),
+        keyHash: plainCount(each.keyHash),
       }));
-      return { deadlock: { ...error, deadlockKeyHash: countOf(error.deadlockKeyHash), waitChain } };
+      return {
+        deadlock: { ...error, deadlockKeyHash: plainCount(error.deadlockKeyHash), waitChain },
+      };
     }
     case 'MaxTimestampNotSynced':
       throw new RegionRefusal({ message: error.kind, maxTimestampNotSynced: {} });

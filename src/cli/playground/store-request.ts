@@ -3,20 +3,20 @@
 import type { Bytes } from '../../base/bytes.ts';
 import { OUTSIDE_COUNT_MAX } from '../../lab/commands/outside.ts';
 import { KEY_BYTES_MAX } from '../../lab/recording/limits.ts';
-import { keysAsked } from '../../projections/topics/programs/wire.ts';
+import { requestKeys } from '../../projections/topics/programs/wire.ts';
 import type { OutsideMessage } from '../../tikv/client/outside.ts';
 import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 import type { RequestContext } from '../../tikv/raftstore/message.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
-import { checkClusterId, checkKeyspace, type Call } from './call.ts';
+import { checkClusterId, checkKeyspace, type ServerCall } from './call.ts';
 import { MIB, STORED_BYTES_MAX } from './limits.ts';
-import { markIn, type Routed } from './space-guesses.ts';
+import { markIn, type RoutedRequest } from './space-guesses.ts';
 import { RegionRefusal } from './store-errors.ts';
-import { lacks, Refusal, type Decoded } from './wire/codec.ts';
+import { unsupported, RequestRefusal, type Decoded } from './wire/codec.ts';
 
 /** Refuses a request that is meant for another cluster, or for another kind of cluster. */
-export function checkContext(call: Call, wire: Decoded<'Context'>): void {
-  if (wire.apiVersion !== 'V1') throw lacks(`API ${wire.apiVersion}. Use API V1`);
+export function checkContext(call: ServerCall, wire: Decoded<'Context'>): void {
+  if (wire.apiVersion !== 'V1') throw unsupported(`API ${wire.apiVersion}. Use API V1`);
   checkKeyspace(wire);
   checkClusterId(call, wire.clusterId);
 }
@@ -24,7 +24,11 @@ export function checkContext(call: Call, wire: Decoded<'Context'>): void {
 /** A snapshot read is a read at a timestamp. */
 type RequestKind = 'snapshot-read' | 'raw-read' | 'other';
 
-export function contextOf(call: Call, wire: Decoded<'Context'>, kind: RequestKind): RequestContext {
+export function contextOf(
+  call: ServerCall,
+  wire: Decoded<'Context'>,
+  kind: RequestKind,
+): RequestContext {
   checkContext(call, wire);
   const { regionId, regionEpoch, term } = wire;
   const { id, storeId, role } = wire.peer;
@@ -32,13 +36,14 @@ export function contextOf(call: Call, wire: Decoded<'Context'>, kind: RequestKin
   return { regionId, regionEpoch, peer, term, read: readPathOf(call, wire, kind) };
 }
 
-function readPathOf({ live }: Call, wire: Decoded<'Context'>, kind: RequestKind) {
+function readPathOf({ live }: ServerCall, wire: Decoded<'Context'>, kind: RequestKind) {
   const { settings } = live.lab.world;
   if (wire.staleRead) {
     // TiKV would let any replica answer such a request, however far behind it is.
-    if (kind !== 'snapshot-read') throw lacks('stale_read outside KvGet, KvBatchGet and KvScan');
+    if (kind !== 'snapshot-read')
+      throw unsupported('stale_read outside KvGet, KvBatchGet and KvScan');
     if (settings['resolved-ts.enable']) return 'stale';
-    throw new Refusal(
+    throw new RequestRefusal(
       'Stale reads are off. In the playground’s console, type: config set resolved-ts.enable true',
     );
   }
@@ -52,7 +57,7 @@ const MISTAKEN = {
 } as const;
 
 /** The Region in the version that a request names. Its bounds are the same wherever that version is known. */
-function regionNamed({ live, node }: Call, wire: Decoded<'Context'>): Region | undefined {
+function regionNamed({ live, node }: ServerCall, wire: Decoded<'Context'>): Region | undefined {
   const { replicas, pd } = live.lab.world;
   const known = [replicas[node]?.[wire.regionId]?.described, pd.regions[wire.regionId]?.region];
   return known.find((each) => each?.epoch.version === wire.regionEpoch.version) ?? undefined;
@@ -60,10 +65,10 @@ function regionNamed({ live, node }: Call, wire: Decoded<'Context'>): Region | u
 
 /** Rejects a request if PD guessed its key space wrongly. Otherwise a store would clip a range to the Region and answer. */
 export function checkSpace(
-  call: Call,
+  call: ServerCall,
   wire: Decoded<'Context'>,
   space: KeySpace,
-  keys: Routed['keys'],
+  keys: RoutedRequest['keys'],
 ): void {
   const routed = { space, peerId: wire.peer.id, keys };
   call.encodedSplits.check(routed);
@@ -75,44 +80,44 @@ export function checkSpace(
 /** A client may look up either end of a range. */
 export function keysLookedUp(message: Exclude<OutsideMessage, { type: 'pd-request' }>): Bytes[] {
   const endKey = 'endKey' in message.request ? message.request.endKey : null;
-  return keysAsked(message).concat(endKey || []);
+  return requestKeys(message).concat(endKey || []);
 }
 
 /** Python and Rust send 2^64 − 1 for "large". */
 export const capped = (count: number): number => Math.min(count, OUTSIDE_COUNT_MAX);
 
 /** Checks a range's bound. It may be one byte longer than a key, because clients append a byte to get past that key. */
-export function boundOf(bound: Bytes): Bytes {
+export function checkedBound(bound: Bytes): Bytes {
   if (bound.length <= KEY_BYTES_MAX + 1) return bound;
   throw tooLarge();
 }
 
-export const edgesOf = ({ startKey, endKey }: Decoded<'KeyRange'>): Decoded<'KeyRange'> => ({
-  startKey: boundOf(startKey),
-  endKey: boundOf(endKey),
+export const checkedRange = ({ startKey, endKey }: Decoded<'KeyRange'>): Decoded<'KeyRange'> => ({
+  startKey: checkedBound(startKey),
+  endKey: checkedBound(endKey),
 });
 
 /** The empty key is valid. The Java client writes it while it warms up. */
-export function keyOf(key: Bytes): Bytes {
+export function checkedKey(key: Bytes): Bytes {
   if (key.length > KEY_BYTES_MAX) throw tooLarge();
   return key;
 }
 
 /** The message omits the key's length, so that the terminal prints it only once for many such keys. */
-const tooLarge = (): Refusal =>
-  new Refusal(`KeyTooLarge: a key may have at most ${KEY_BYTES_MAX} bytes.`);
+const tooLarge = (): RequestRefusal =>
+  new RequestRefusal(`KeyTooLarge: a key may have at most ${KEY_BYTES_MAX} bytes.`);
 
 /** Checks the keys and removes duplicates. */
-export const keysOf = (keys: readonly Bytes[]): Bytes[] => [...new Set(keys.map(keyOf))];
+export const checkedKeys = (keys: readonly Bytes[]): Bytes[] => [...new Set(keys.map(checkedKey))];
 
 /** Counts a write toward the limit on stored data, or refuses it. */
-export async function takeRoom(
-  { housekeeping }: Call,
+export async function reserveSpace(
+  { housekeeping }: ServerCall,
   pairs: readonly { readonly key: Bytes; readonly value: Bytes }[],
 ): Promise<void> {
   const bytes = pairs.reduce((sum, { key, value }) => sum + key.length + value.length, 0);
   if (bytes > 0 && !(await housekeeping.takeRoom(bytes)))
-    throw new Refusal(
+    throw new RequestRefusal(
       `The playground is full: a store holds at most ${STORED_BYTES_MAX / MIB} MiB. Delete some keys, or start a new playground.`,
     );
 }

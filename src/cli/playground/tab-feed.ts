@@ -5,18 +5,18 @@ import type { WebSocket } from 'ws';
 import {
   readFromTab,
   type FeedOrder,
-  type FeedStretch,
+  type FeedBatch,
   type FromPlayground,
 } from '../../lab/recording/feed.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import { lineRefused, type RefusalKind } from '../../lab/verbs/refusals.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import { planOf } from '../../sim/recording.ts';
-import type { Steering } from './steering.ts';
+import type { PlaygroundControl } from './playground-control.ts';
 
 /** A chunk ends after this many commands, or once it has this many characters. */
-const STRETCH_COMMANDS = 500;
-const STRETCH_CHARACTERS = 512 * 1024;
+const CHUNK_COMMANDS = 500;
+const CHUNK_CHARACTERS = 512 * 1024;
 /** Nothing more is sent to a tab, or read from it, while this many bytes wait for it. */
 const UNSENT_MAX = 1024 * 1024;
 
@@ -25,7 +25,7 @@ const WATCH_ONLY =
 
 export class TabFeed {
   readonly #socket: WebSocket;
-  readonly #playground: Steering;
+  readonly #playground: PlaygroundControl;
   readonly #mayCommand: boolean;
   /** Weak, so that a frozen tab does not keep an old segment in memory. */
   #segment: WeakRef<Conductor> | null = null;
@@ -38,7 +38,7 @@ export class TabFeed {
   #orders = 0;
   #turn: Promise<void> = Promise.resolve();
 
-  constructor(socket: WebSocket, playground: Steering, mayCommand: boolean) {
+  constructor(socket: WebSocket, playground: PlaygroundControl, mayCommand: boolean) {
     this.#socket = socket;
     this.#playground = playground;
     this.#mayCommand = mayCommand;
@@ -61,11 +61,11 @@ export class TabFeed {
       if (!isKnown) this.#begin(conductor);
       const place = `${conductor.records} ${conductor.now}`;
       if (place === this.#place) return;
-      const stretch = stretchOf(conductor, this.#sent);
-      this.#sent += stretch.commands.length;
-      this.#place = stretch.hash === null ? '' : place;
+      const chunk = chunkOf(conductor, this.#sent);
+      this.#sent += chunk.commands.length;
+      this.#place = chunk.hash === null ? '' : place;
       this.#asks = false;
-      this.#send(stretch);
+      this.#send(chunk);
     });
   }
 
@@ -126,11 +126,11 @@ export class TabFeed {
   }
 }
 
-function stretchOf(conductor: Conductor, from: number): FeedStretch {
+function chunkOf(conductor: Conductor, from: number): FeedBatch {
   const commands = [];
   let characters = 0;
-  for (const timed of conductor.commands.slice(from, from + STRETCH_COMMANDS)) {
-    if (characters > STRETCH_CHARACTERS) break;
+  for (const timed of conductor.commands.slice(from, from + CHUNK_COMMANDS)) {
+    if (characters > CHUNK_CHARACTERS) break;
     characters += JSON.stringify(timed).length;
     commands.push(timed);
   }

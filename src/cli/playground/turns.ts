@@ -27,7 +27,7 @@ export class Breaks {
 }
 
 /** Gives its callers one turn each, in order. */
-export class TurnLine {
+export class TurnQueue {
   #last = Promise.resolve();
 
   wait(): Promise<void> {

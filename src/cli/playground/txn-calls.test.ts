@@ -1,14 +1,14 @@
 // Tests each field of the transactional calls. The tests share a playground, so each uses its own keys.
 
 import { beforeAll, expect, test } from 'vitest';
-import type { DoorClient, Route } from '../../testing/playground/door-client.ts';
+import type { GrpcTestClient, StoreRoute } from '../../testing/playground/grpc-test-client.ts';
 import { testPlayground } from '../../testing/playground/test-playground.ts';
 import type { Encodable } from './wire/codec.ts';
 
 const TTL = 600_000;
 
-let client: DoorClient;
-let route: Route;
+let client: GrpcTestClient;
+let route: StoreRoute;
 
 beforeAll(async () => {
   const running = await testPlayground();

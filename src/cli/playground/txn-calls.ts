@@ -2,21 +2,28 @@
 
 import { OUTSIDE_TS_MAX } from '../../lab/commands/outside.ts';
 import type { TxnAnswer } from '../../tikv/txn/message.ts';
-import { batchable, method, plausible, type Call, type Method } from './call.ts';
-import { countOf, keyErrorOnWire, lockOnWire } from './store-errors.ts';
-import { boundOf, capped, edgesOf, keyOf, keysOf, takeRoom } from './store-request.ts';
+import { batchable, method, checkedTs, type ServerCall, type RpcMethod } from './call.ts';
+import { plainCount, keyErrorOnWire, lockOnWire } from './store-errors.ts';
+import {
+  checkedBound,
+  capped,
+  checkedRange,
+  checkedKey,
+  checkedKeys,
+  reserveSpace,
+} from './store-request.ts';
 import {
   afterSafePoint,
-  ask,
+  sendTxn,
   checkDistinct,
   KeyRefusal,
   mutationsOf,
-  plainOf,
+  plainTsOf,
   readAt,
-  startOf,
+  checkedStartTs,
   versionOf,
 } from './txn-request.ts';
-import { lacks, Refusal, type Decoded, type Encodable } from './wire/codec.ts';
+import { unsupported, RequestRefusal, type Decoded, type Encodable } from './wire/codec.ts';
 
 type Answer<Type> = Extract<TxnAnswer, { type: Type }>;
 
@@ -29,8 +36,8 @@ const pairsOnWire = ({ pairs }: Answer<'scan' | 'batch-get'>) => ({
 });
 
 const rangeOf = (asked: Decoded<'KeyRange'> & { readonly limit: number }) => ({
-  startKey: boundOf(asked.startKey),
-  endKey: boundOf(asked.endKey) || null,
+  startKey: checkedBound(asked.startKey),
+  endKey: checkedBound(asked.endKey) || null,
   limit: capped(asked.limit),
 });
 
@@ -50,8 +57,8 @@ const infoOnWire = ({
   lock: lock && {
     ...lock,
     type: OPS[lock.type],
-    ttl: countOf(lock.ttl),
-    txnSize: countOf(lock.txnSize),
+    ttl: plainCount(lock.ttl),
+    txnSize: plainCount(lock.txnSize),
   },
   writes: writes.map(({ commitTs, write }) => ({ ...write, commitTs, type: OPS[write.type] })),
   values,
@@ -59,25 +66,26 @@ const infoOnWire = ({
 
 async function lock(
   asked: Decoded<'PessimisticLockRequest'>,
-  call: Call,
+  call: ServerCall,
 ): Promise<Encodable<'PessimisticLockResponse'>> {
   const { mutations, returnValues, checkExistence, waitTimeout } = asked;
   const isForced = asked.wakeUpMode === 'WakeUpModeForceLock';
-  if (isForced && mutations.length > 1) throw new Refusal('WakeUpModeForceLock takes one key.');
+  if (isForced && mutations.length > 1)
+    throw new RequestRefusal('WakeUpModeForceLock takes one key.');
   const other = mutations.find(({ op }) => op !== 'PessimisticLock');
-  if (other !== undefined) throw lacks(`the operation ${other.op} in a lock request`);
+  if (other !== undefined) throw unsupported(`the operation ${other.op} in a lock request`);
   checkDistinct(mutations);
-  const { results } = await ask(call, asked, {
+  const { results } = await sendTxn(call, asked, {
     type: 'acquire-pessimistic-lock',
     keys: mutations.map(({ key, assertion }) => ({
-      key: keyOf(key),
+      key: checkedKey(key),
       shouldNotExist: assertion === 'NotExist',
     })),
-    primary: keyOf(asked.primaryLock),
-    startTs: afterSafePoint(call, startOf(call, asked.startVersion)),
-    forUpdateTs: plausible(call, asked.forUpdateTs),
+    primary: checkedKey(asked.primaryLock),
+    startTs: afterSafePoint(call, checkedStartTs(call, asked.startVersion)),
+    forUpdateTs: checkedTs(call, asked.forUpdateTs),
     lockTtl: capped(asked.lockTtl),
-    minCommitTs: plausible(call, asked.minCommitTs),
+    minCommitTs: checkedTs(call, asked.minCommitTs),
     returnValues,
     checkExistence,
     lockOnlyIfExists: asked.lockOnlyIfExists,
@@ -95,7 +103,7 @@ async function lock(
 /** A request for a forced lock has a result even when it fails. Without one, client-go reports a corrupted response. */
 async function lockOrFail(
   asked: Decoded<'PessimisticLockRequest'>,
-  call: Call,
+  call: ServerCall,
 ): Promise<Encodable<'PessimisticLockResponse'>> {
   call.lockTags.add(asked);
   try {
@@ -110,9 +118,9 @@ async function lockOrFail(
   }
 }
 
-async function rollBackPessimistic(asked: Decoded<'PessimisticRollbackRequest'>, call: Call) {
-  const startTs = startOf(call, asked.startVersion);
-  let keys = keysOf(asked.keys);
+async function rollBackPessimistic(asked: Decoded<'PessimisticRollbackRequest'>, call: ServerCall) {
+  const startTs = checkedStartTs(call, asked.startVersion);
+  let keys = checkedKeys(asked.keys);
   // A request without keys applies to all of the transaction's locks in the Region.
   if (keys.length === 0) {
     const all = {
@@ -122,80 +130,85 @@ async function rollBackPessimistic(asked: Decoded<'PessimisticRollbackRequest'>,
       endKey: null,
       limit: 0,
     } as const;
-    const { locks } = await ask(call, asked, all);
+    const { locks } = await sendTxn(call, asked, all);
     keys = locks.flatMap(({ key, lockVersion }) => (lockVersion === startTs ? [key] : []));
   }
   const forUpdateTs = Math.min(asked.forUpdateTs, OUTSIDE_TS_MAX);
   if (keys.length > 0)
-    await ask(call, asked, { type: 'pessimistic-rollback', keys, startTs, forUpdateTs });
+    await sendTxn(call, asked, { type: 'pessimistic-rollback', keys, startTs, forUpdateTs });
   return {};
 }
 
-async function resolveLock(asked: Decoded<'ResolveLockRequest'>, call: Call) {
+async function resolveLock(asked: Decoded<'ResolveLockRequest'>, call: ServerCall) {
   const one = { txn: asked.startVersion, status: asked.commitVersion };
   const txns = (asked.startVersion === 0 ? asked.txnInfos : [one]).map(({ txn, status }) => ({
-    startTs: startOf(call, txn),
-    commitTs: plausible(call, status),
+    startTs: checkedStartTs(call, txn),
+    commitTs: checkedTs(call, status),
   }));
   const [first] = txns;
   if (asked.keys.length === 0)
-    await ask(call, asked, { type: 'resolve-lock', txns, scanKey: null, keys: null });
+    await sendTxn(call, asked, { type: 'resolve-lock', txns, scanKey: null, keys: null });
   else if (asked.startVersion === 0 || first === undefined)
-    throw new Refusal('KvResolveLock with keys needs a start_version.');
-  else await ask(call, asked, { type: 'resolve-lock-lite', ...first, keys: keysOf(asked.keys) });
+    throw new RequestRefusal('KvResolveLock with keys needs a start_version.');
+  else
+    await sendTxn(call, asked, {
+      type: 'resolve-lock-lite',
+      ...first,
+      keys: checkedKeys(asked.keys),
+    });
   return {};
 }
 
-export const TXN_CALLS: Readonly<Record<string, Method>> = {
+export const TXN_CALLS: Readonly<Record<string, RpcMethod>> = {
   KvGet: batchable('Get', 1, async (asked, call) => {
-    const get = { type: 'get', key: keyOf(asked.key), ...readAt(call, asked) } as const;
-    const { value } = await ask(call, asked, get);
+    const get = { type: 'get', key: checkedKey(asked.key), ...readAt(call, asked) } as const;
+    const { value } = await sendTxn(call, asked, get);
     return { value, notFound: value === null };
   }),
   KvScan: batchable('Scan', 2, async (asked, call) => {
     const { reverse, keyOnly } = asked;
     const scan = { ...rangeOf(asked), reverse, keyOnly, ...readAt(call, asked) };
-    return pairsOnWire(await ask(call, asked, { type: 'scan', ...scan }));
+    return pairsOnWire(await sendTxn(call, asked, { type: 'scan', ...scan }));
   }),
   KvPrewrite: batchable('Prewrite', 3, async (asked, call) => {
     const mutations = mutationsOf(call, asked);
-    await takeRoom(
+    await reserveSpace(
       call,
       mutations.filter(({ value }) => value !== ''),
     );
-    return ask(call, asked, {
+    return sendTxn(call, asked, {
       type: 'prewrite',
       mutations,
-      primary: keyOf(asked.primaryLock),
-      startTs: afterSafePoint(call, startOf(call, asked.startVersion)),
+      primary: checkedKey(asked.primaryLock),
+      startTs: afterSafePoint(call, checkedStartTs(call, asked.startVersion)),
       lockTtl: capped(asked.lockTtl),
-      forUpdateTs: plausible(call, asked.forUpdateTs),
-      minCommitTs: plausible(call, asked.minCommitTs),
+      forUpdateTs: checkedTs(call, asked.forUpdateTs),
+      minCommitTs: checkedTs(call, asked.minCommitTs),
       maxCommitTs: Math.min(asked.maxCommitTs, OUTSIDE_TS_MAX),
       txnSize: capped(asked.txnSize),
       useAsyncCommit: asked.useAsyncCommit,
-      secondaries: asked.secondaries.map(keyOf),
+      secondaries: asked.secondaries.map(checkedKey),
       tryOnePc: asked.tryOnePc,
       isRetryRequest: asked.context.isRetryRequest,
       assertionLevel: asked.assertionLevel,
     });
   }),
   KvCommit: batchable('Commit', 4, async (asked, call) => {
-    const { commitTs } = await ask(call, asked, {
+    const { commitTs } = await sendTxn(call, asked, {
       type: 'commit',
-      keys: keysOf(asked.keys),
-      startTs: startOf(call, asked.startVersion),
-      commitTs: plausible(call, asked.commitVersion),
+      keys: checkedKeys(asked.keys),
+      startTs: checkedStartTs(call, asked.startVersion),
+      commitTs: checkedTs(call, asked.commitVersion),
     });
     return { commitVersion: commitTs };
   }),
   KvCleanup: batchable('Cleanup', 6, async (asked, call) => {
     try {
-      await ask(call, asked, {
+      await sendTxn(call, asked, {
         type: 'cleanup',
-        key: keyOf(asked.key),
-        startTs: startOf(call, asked.startVersion),
-        currentTs: plainOf(asked.currentTs),
+        key: checkedKey(asked.key),
+        startTs: checkedStartTs(call, asked.startVersion),
+        currentTs: plainTsOf(asked.currentTs),
       });
       return {};
     } catch (error) {
@@ -205,38 +218,42 @@ export const TXN_CALLS: Readonly<Record<string, Method>> = {
     }
   }),
   KvBatchGet: batchable('BatchGet', 7, async (asked, call) => {
-    const get = { type: 'batch-get', keys: keysOf(asked.keys), ...readAt(call, asked) } as const;
-    return pairsOnWire(await ask(call, asked, get));
+    const get = {
+      type: 'batch-get',
+      keys: checkedKeys(asked.keys),
+      ...readAt(call, asked),
+    } as const;
+    return pairsOnWire(await sendTxn(call, asked, get));
   }),
   KvBatchRollback: batchable('BatchRollback', 8, async (asked, call) => {
-    const startTs = startOf(call, asked.startVersion);
-    await ask(call, asked, { type: 'rollback', keys: keysOf(asked.keys), startTs });
+    const startTs = checkedStartTs(call, asked.startVersion);
+    await sendTxn(call, asked, { type: 'rollback', keys: checkedKeys(asked.keys), startTs });
     return {};
   }),
   KvScanLock: batchable('ScanLock', 9, async (asked, call) => {
     const maxTs = versionOf(call, asked.maxVersion);
-    const { locks } = await ask(call, asked, { type: 'scan-lock', maxTs, ...rangeOf(asked) });
+    const { locks } = await sendTxn(call, asked, { type: 'scan-lock', maxTs, ...rangeOf(asked) });
     return { locks: locks.map(lockOnWire) };
   }),
   KvResolveLock: batchable('ResolveLock', 10, resolveLock),
   KvGC: batchable('GC', 11, async (asked, call) => {
     const { safePoint } = asked;
     if (safePoint > call.housekeeping.gcSafePoint)
-      throw new Refusal('KvGC must not pass PD’s safe point. Call UpdateGCSafePoint first.');
-    await ask(call, asked, { type: 'gc', safePoint, keys: null, scanKey: null });
+      throw new RequestRefusal('KvGC must not pass PD’s safe point. Call UpdateGCSafePoint first.');
+    await sendTxn(call, asked, { type: 'gc', safePoint, keys: null, scanKey: null });
     return {};
   }),
   UnsafeDestroyRange: method('UnsafeDestroyRange', async (asked, call) => {
-    await ask(call, asked, { type: 'unsafe-destroy-range', ...edgesOf(asked) });
+    await sendTxn(call, asked, { type: 'unsafe-destroy-range', ...checkedRange(asked) });
     return {};
   }),
   KvPessimisticLock: batchable('PessimisticLock', 23, lockOrFail),
   KVPessimisticRollback: batchable('PessimisticRollback', 24, rollBackPessimistic),
   KvCheckTxnStatus: batchable('CheckTxnStatus', 25, async (asked, call) => {
-    const { action, lockTtl, commitTs, lock } = await ask(call, asked, {
+    const { action, lockTtl, commitTs, lock } = await sendTxn(call, asked, {
       type: 'check-txn-status',
-      primary: keyOf(asked.primaryKey),
-      lockTs: startOf(call, asked.lockTs),
+      primary: checkedKey(asked.primaryKey),
+      lockTs: checkedStartTs(call, asked.lockTs),
       callerStartTs: versionOf(call, asked.callerStartTs),
       currentTs: versionOf(call, asked.currentTs),
       rollbackIfNotExist: asked.rollbackIfNotExist,
@@ -245,31 +262,33 @@ export const TXN_CALLS: Readonly<Record<string, Method>> = {
       verifyIsPrimary: asked.verifyIsPrimary,
     });
     const lockInfo = lock && lockOnWire(lock);
-    return { action, lockTtl: countOf(lockTtl), commitVersion: commitTs, lockInfo };
+    return { action, lockTtl: plainCount(lockTtl), commitVersion: commitTs, lockInfo };
   }),
   KvTxnHeartBeat: batchable('TxnHeartBeat', 26, async (asked, call) => {
-    const { lockTtl } = await ask(call, asked, {
+    const { lockTtl } = await sendTxn(call, asked, {
       type: 'txn-heart-beat',
-      primary: keyOf(asked.primaryLock),
-      startTs: startOf(call, asked.startVersion),
+      primary: checkedKey(asked.primaryLock),
+      startTs: checkedStartTs(call, asked.startVersion),
       adviseTtl: capped(asked.adviseLockTtl),
     });
-    return { lockTtl: countOf(lockTtl) };
+    return { lockTtl: plainCount(lockTtl) };
   }),
   KvCheckSecondaryLocks: batchable('CheckSecondaryLocks', 33, async (asked, call) => {
-    const { locks, commitTs } = await ask(call, asked, {
+    const { locks, commitTs } = await sendTxn(call, asked, {
       type: 'check-secondary-locks',
-      keys: keysOf(asked.keys),
-      startTs: startOf(call, asked.startVersion),
+      keys: checkedKeys(asked.keys),
+      startTs: checkedStartTs(call, asked.startVersion),
     });
     return { locks: locks.map(lockOnWire), commitTs };
   }),
   MvccGetByKey: method('MvccGetByKey', async (asked, call) => ({
-    info: infoOnWire(await ask(call, asked, { type: 'mvcc-get-by-key', key: keyOf(asked.key) })),
+    info: infoOnWire(
+      await sendTxn(call, asked, { type: 'mvcc-get-by-key', key: checkedKey(asked.key) }),
+    ),
   })),
   MvccGetByStartTs: method('MvccGetByStartTs', async (asked, call) => {
-    const startTs = startOf(call, asked.startTs);
-    const found = await ask(call, asked, { type: 'mvcc-get-by-start-ts', startTs });
+    const startTs = checkedStartTs(call, asked.startTs);
+    const found = await sendTxn(call, asked, { type: 'mvcc-get-by-start-ts', startTs });
     return { key: found.key, info: infoOnWire(found) };
   }),
 };

@@ -6,10 +6,10 @@ import type { PlainTs } from '../../tikv/mvcc/timestamp.ts';
 import type { PlainTxnError } from '../../tikv/txn/error.ts';
 import type { TxnAnswer } from '../../tikv/txn/message.ts';
 import type { Mutation, TxnRequest } from '../../tikv/txn/request.ts';
-import { plausible, send, type Call } from './call.ts';
+import { checkedTs, send, type ServerCall } from './call.ts';
 import { regionRefusal } from './store-errors.ts';
-import { checkSpace, contextOf, keyOf, keysLookedUp } from './store-request.ts';
-import { BEFORE_START, lacks, Refusal, type Decoded } from './wire/codec.ts';
+import { checkSpace, contextOf, checkedKey, keysLookedUp } from './store-request.ts';
+import { BEFORE_START, unsupported, RequestRefusal, type Decoded } from './wire/codec.ts';
 
 /** Ends a call with key errors, such as a lock or a conflict. */
 export class KeyRefusal extends Error {
@@ -22,8 +22,8 @@ export class KeyRefusal extends Error {
 }
 
 /** @throws KeyRefusal, RegionRefusal, Refusal or Unavailable. */
-export async function ask<Request extends TxnRequest>(
-  call: Call,
+export async function sendTxn<Request extends TxnRequest>(
+  call: ServerCall,
   { context: wire }: { readonly context: Decoded<'Context'> },
   request: Request,
 ): Promise<Extract<TxnAnswer, { type: Request['type'] }>> {
@@ -40,29 +40,29 @@ export async function ask<Request extends TxnRequest>(
 }
 
 /** Validates the start timestamp that identifies a transaction. */
-export function startOf(call: Call, ts: number): number {
-  if (ts > BEFORE_START) return plausible(call, ts);
-  throw new Refusal('A transaction needs a start timestamp from this playground’s PD.');
+export function checkedStartTs(call: ServerCall, ts: number): number {
+  if (ts > BEFORE_START) return checkedTs(call, ts);
+  throw new RequestRefusal('A transaction needs a start timestamp from this playground’s PD.');
 }
 
 /** Converts a timestamp that is only used in comparisons. One beyond the end of virtual time becomes `max`. */
-export const plainOf = (ts: number): PlainTs => (ts > OUTSIDE_TS_MAX ? 'max' : ts);
+export const plainTsOf = (ts: number): PlainTs => (ts > OUTSIDE_TS_MAX ? 'max' : ts);
 
 /** Validates a read timestamp, which the store remembers as its newest read. */
-export const versionOf = (call: Call, ts: number): PlainTs =>
-  ts > OUTSIDE_TS_MAX ? 'max' : plausible(call, ts);
+export const versionOf = (call: ServerCall, ts: number): PlainTs =>
+  ts > OUTSIDE_TS_MAX ? 'max' : checkedTs(call, ts);
 
 /** TiKV leaves this check to its clients, and not all of them make it. */
-export function afterSafePoint({ housekeeping }: Call, ts: number): number {
+export function afterSafePoint({ housekeeping }: ServerCall, ts: number): number {
   if (ts >= housekeeping.txnSafePoint) return ts;
-  throw new Refusal(
+  throw new RequestRefusal(
     'GC life time is shorter than transaction duration: the versions at this timestamp may be gone. Start the playground with a longer --gc-life-time.',
   );
 }
 
-export function readAt(call: Call, asked: { context: Decoded<'Context'>; version: number }) {
+export function readAt(call: ServerCall, asked: { context: Decoded<'Context'>; version: number }) {
   const { isolationLevel: isolation, replicaRead, resolvedLocks, committedLocks } = asked.context;
-  if (isolation === 'RCCheckTS') throw lacks('the isolation level RCCheckTS');
+  if (isolation === 'RCCheckTS') throw unsupported('the isolation level RCCheckTS');
   const possible = (ts: number): boolean => ts <= OUTSIDE_TS_MAX;
   return {
     version: versionOf(call, afterSafePoint(call, asked.version)),
@@ -75,29 +75,29 @@ export function readAt(call: Call, asked: { context: Decoded<'Context'>; version
 
 export function checkDistinct(mutations: readonly { readonly key: string }[]): void {
   if (new Set(mutations.map(({ key }) => key)).size < mutations.length)
-    throw new Refusal('A request must not change one key twice.');
+    throw new RequestRefusal('A request must not change one key twice.');
 }
 
-export function mutationsOf(call: Call, asked: Decoded<'PrewriteRequest'>): Mutation[] {
+export function mutationsOf(call: ServerCall, asked: Decoded<'PrewriteRequest'>): Mutation[] {
   checkDistinct(asked.mutations);
   const constraints = new Map(
     asked.forUpdateTsConstraints.map((each) => [each.index, each.expectedForUpdateTs]),
   );
   if ([...constraints.keys()].some((index) => index >= asked.mutations.length))
-    throw new Refusal('An entry of for_update_ts_constraints has no mutation.');
+    throw new RequestRefusal('An entry of for_update_ts_constraints has no mutation.');
   // The Rust client sends the actions of the whole transaction to each Region, so there may be too many.
   const actions = asked.forUpdateTs === 0 ? [] : asked.pessimisticActions;
   return asked.mutations.map(({ op, key, value, assertion }, i) => {
     if (op !== 'Put' && op !== 'Del' && op !== 'Lock' && op !== 'Insert' && op !== 'CheckNotExists')
-      throw lacks(`the operation ${op} in a prewrite`);
+      throw unsupported(`the operation ${op} in a prewrite`);
     const expected = constraints.get(i);
     return {
       op,
-      key: keyOf(key),
+      key: checkedKey(key),
       value: op === 'Put' || op === 'Insert' ? value : '',
       assertion,
       pessimisticAction: actions[i] ?? 'SkipPessimisticCheck',
-      expectedForUpdateTs: expected === undefined ? null : plausible(call, expected),
+      expectedForUpdateTs: expected === undefined ? null : checkedTs(call, expected),
     };
   });
 }

@@ -2,12 +2,12 @@
 // return.
 
 import { expressionWords, fieldWords } from '../../lab/conditions/expression-words.ts';
-import type { Lab } from '../../lab/lab.ts';
+import type { ClusterLab } from '../../lab/lab.ts';
 import { SCENES } from '../../lessons/catalogue.ts';
 import type { World } from '../../projections/state/world.ts';
 import { playScene } from '../../scenes/play-scene.ts';
 import { readScene } from '../../scenes/scene-reader.ts';
-import { blocks, code, codes, table, type Parts } from './markup.ts';
+import { blocks, code, codes, table, type ManualParts } from './markup.ts';
 
 interface RecordKind {
   readonly functions: readonly string[];
@@ -220,7 +220,7 @@ export const RECORDS: Readonly<Record<string, RecordKind>> = {
   },
 };
 
-export async function conditionParts(): Promise<Parts> {
+export async function conditionParts(): Promise<ManualParts> {
   const lab = await sampleLab();
   const rows = expressionWords(lab.world).map(({ text, means }) => {
     const name = text.replace(/\(.*/, '');
@@ -251,7 +251,7 @@ function section(title: string, { functions, sample, fields }: RecordKind, world
 }
 
 /** A cluster in the middle of a commit, with locks, which will soon have an operator too. */
-async function sampleLab(): Promise<Lab> {
+async function sampleLab(): Promise<ClusterLab> {
   const read = readScene(SCENES.find(({ id }) => id === 'txn-two-keys'));
   if (!read.ok) throw new Error(read.problem.message);
   const { lab } = await playScene(read.scene, { steps: 3 });

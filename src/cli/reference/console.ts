@@ -1,14 +1,14 @@
 // Generates the manual's reference of console commands, from the same table as `help`.
 
-import { KINDS } from '../../lab/verbs/network.ts';
+import { MESSAGE_KINDS } from '../../lab/verbs/network.ts';
 import { GROUPS, type NamedVerb } from '../../lab/console/all.ts';
-import { blocks, codes, fenced, type Parts } from './markup.ts';
+import { blocks, codes, fenced, type ManualParts } from './markup.ts';
 
-export const consoleParts = (): Parts => ({
+export const consoleParts = (): ManualParts => ({
   commands: blocks(
     ...GROUPS.flatMap(({ title, verbs }) => [`## ${title()}`, ...verbs.map(section)]),
   ),
-  'message kinds': `${codes(KINDS)}.`,
+  'message kinds': `${codes(MESSAGE_KINDS)}.`,
 });
 
 function section({ word, usage, what, aliases, before = [], example }: NamedVerb): string {

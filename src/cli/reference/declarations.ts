@@ -12,21 +12,21 @@ interface Source {
 }
 
 /** A type, and the file in which its names are looked up. */
-export interface Type {
+export interface DeclaredType {
   readonly node: ESTree.TSType | ESTree.TSInterfaceDeclaration | ESTree.Class;
   readonly source: Source;
 }
 
-export interface Field {
+export interface DeclaredField {
   readonly name: string;
   readonly optional: boolean;
-  readonly type: Type;
+  readonly type: DeclaredType;
   readonly comment: string;
 }
 
 /** One member of a union of objects. */
-export interface Variant {
-  readonly fields: readonly Field[];
+export interface UnionVariant {
+  readonly fields: readonly DeclaredField[];
   readonly comment: string;
 }
 
@@ -44,7 +44,7 @@ export function sourceOf(path: string): Source {
 }
 
 /** The type that a file declares, imports or re-exports under this name. Null for built-in types and parameters. */
-export function declared(path: string, name: string): Type | null {
+export function findDeclaration(path: string, name: string): DeclaredType | null {
   const source = sourceOf(path);
   for (const statement of source.parsed.program.body) {
     const node = statement.type === 'ExportNamedDeclaration' ? statement.declaration : statement;
@@ -54,12 +54,12 @@ export function declared(path: string, name: string): Type | null {
     if (node?.type === 'ClassDeclaration' && node.id?.name === name) return { node, source };
     if (!('specifiers' in statement) || statement.source === null) continue;
     if (statement.specifiers.some(({ local }) => 'name' in local && local.name === name))
-      return declared(posix.join(posix.dirname(path), statement.source.value), name);
+      return findDeclaration(posix.join(posix.dirname(path), statement.source.value), name);
   }
   return null;
 }
 
-export const textOf = (node: ESTree.Span, { text }: Source): string =>
+export const sourceTextOf = (node: ESTree.Span, { text }: Source): string =>
   text.slice(node.start, node.end);
 
 /** The doc comment that ends right before the node, on one line. */
@@ -74,20 +74,21 @@ function commentOf(node: ESTree.Span, { text, parsed }: Source): string {
 }
 
 /** Expands unions and intersections into variants. A type that is not made of objects has none. */
-export function variantsOf(type: Type | null): Variant[] {
+export function variantsOf(type: DeclaredType | null): UnionVariant[] {
   if (type === null) return [];
   const { node, source } = type;
-  const inner = (each: Type['node']) => variantsOf({ node: each, source });
-  const named = (name: ESTree.Span) => variantsOf(declared(source.path, textOf(name, source)));
+  const inner = (each: DeclaredType['node']) => variantsOf({ node: each, source });
+  const named = (name: ESTree.Span) =>
+    variantsOf(findDeclaration(source.path, sourceTextOf(name, source)));
   if (node.type === 'TSUnionType') return node.types.flatMap(inner);
   if (node.type === 'TSParenthesizedType') return inner(node.typeAnnotation);
   if (node.type === 'TSIntersectionType') return node.types.map(inner).reduce(combine);
   if (node.type === 'TSTypeReference') {
     const [of, keys] = node.typeArguments?.params ?? [];
-    const utility = textOf(node.typeName, source);
+    const utility = sourceTextOf(node.typeName, source);
     if (!of || !keys || !['Omit', 'Pick'].includes(utility)) return named(node.typeName);
-    const stays = ({ name }: Field) =>
-      textOf(keys, source).includes(`'${name}'`) === (utility === 'Pick');
+    const stays = ({ name }: DeclaredField) =>
+      sourceTextOf(keys, source).includes(`'${name}'`) === (utility === 'Pick');
     return inner(of).map((each) => ({ ...each, fields: each.fields.filter(stays) }));
   }
   if (node.type === 'TSTypeLiteral')
@@ -97,16 +98,16 @@ export function variantsOf(type: Type | null): Variant[] {
   return node.extends.map(({ expression }) => named(expression)).reduce(combine, own);
 }
 
-const combine = (left: Variant[], right: Variant[]): Variant[] =>
+const combine = (left: UnionVariant[], right: UnionVariant[]): UnionVariant[] =>
   left.flatMap((a) =>
     right.map((b) => ({ fields: [...a.fields, ...b.fields], comment: a.comment || b.comment })),
   );
 
-const fieldsOf = (members: readonly ESTree.TSSignature[], source: Source): Field[] =>
+const fieldsOf = (members: readonly ESTree.TSSignature[], source: Source): DeclaredField[] =>
   members.flatMap((member) =>
     member.type === 'TSPropertySignature' && member.typeAnnotation
       ? {
-          name: textOf(member.key, source),
+          name: sourceTextOf(member.key, source),
           optional: member.optional,
           type: { node: member.typeAnnotation.typeAnnotation, source },
           comment: commentOf(member, source),

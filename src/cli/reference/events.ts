@@ -2,14 +2,14 @@
 
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import {
-  declared,
-  textOf,
+  findDeclaration,
+  sourceTextOf,
   variantsOf,
-  type Field,
-  type Type,
-  type Variant,
+  type DeclaredField,
+  type DeclaredType,
+  type UnionVariant,
 } from './declarations.ts';
-import { blocks, code, codes, type Parts } from './markup.ts';
+import { blocks, code, codes, type ManualParts } from './markup.ts';
 
 /** Descriptions of type aliases whose meaning is more specific than the underlying number or string. */
 const ALIASES: Readonly<Record<string, string>> = {
@@ -30,8 +30,8 @@ const TYPES_SHOWN = 8;
 /** A field that this many events share is described once, at the top of the page. */
 const COMMON_FROM = 6;
 
-export function eventParts(): Parts {
-  const events = variantsOf(declared('src/sim/event.ts', 'EventOf'));
+export function eventParts(): ManualParts {
+  const events = variantsOf(findDeclaration('src/sim/event.ts', 'JournalEventOf'));
   const common = commonLines(events.flatMap(({ fields }) => fields));
   const chapters = new Map<string, string[]>();
   for (const event of events) {
@@ -43,7 +43,7 @@ export function eventParts(): Parts {
 }
 
 /** A field name can have several types, and only its most frequent one is described at the top of the page. */
-function commonLines(fields: readonly Field[]): string[] {
+function commonLines(fields: readonly DeclaredField[]): string[] {
   const names = [...new Set(fields.map(({ name }) => name))].toSorted();
   return names.flatMap((name) => {
     const lines = fields.filter((field) => field.name === name).map(fieldLine);
@@ -54,12 +54,14 @@ function commonLines(fields: readonly Field[]): string[] {
 }
 
 /** The value of a variant's tag field, if that is one literal. */
-export function tagOf({ fields }: Variant, tag = 'type'): string {
+export function tagOf({ fields }: UnionVariant, tag = 'type'): string {
   const type = fields.find(({ name }) => name === tag)?.type;
-  return type?.node.type === 'TSLiteralType' ? textOf(type.node, type.source).slice(1, -1) : '';
+  return type?.node.type === 'TSLiteralType'
+    ? sourceTextOf(type.node, type.source).slice(1, -1)
+    : '';
 }
 
-function section(event: Variant, common: readonly string[]): string {
+function section(event: UnionVariant, common: readonly string[]): string {
   if (event.comment === '')
     throw new Error(`Write a /** comment */ above the declaration of ${tagOf(event)}.`);
   const fields = event.fields.filter(({ name }) => name !== 'type');
@@ -69,21 +71,21 @@ function section(event: Variant, common: readonly string[]): string {
   return blocks(`### ${tagOf(event)}`, linked(event.comment), lines.join('\n'));
 }
 
-const fieldLine = ({ name, optional, type, comment }: Field): string =>
+const fieldLine = ({ name, optional, type, comment }: DeclaredField): string =>
   `- ${code(name)}: ${describe(type)}${optional ? ', optional' : ''}${comment && `. ${linked(comment)}`}`;
 
 /** Comments cite sections of the manual in parentheses. */
 const linked = (comment: string): string => comment.replace(/\([\w-]+\.md#[\w-]+\)/g, '[More]$&');
 
-function describe(type: Type): string {
+function describe(type: DeclaredType): string {
   const { node, source } = type;
-  const inner = (each: Type['node']) => describe({ node: each, source });
+  const inner = (each: DeclaredType['node']) => describe({ node: each, source });
   if (node.type === 'TSTypeOperator' || node.type === 'TSParenthesizedType')
     return inner(node.typeAnnotation);
   if (node.type === 'TSArrayType') return `list of ${inner(node.elementType)}`;
-  if (node.type === 'TSLiteralType') return code(textOf(node, source).replaceAll("'", ''));
+  if (node.type === 'TSLiteralType') return code(sourceTextOf(node, source).replaceAll("'", ''));
   if (node.type === 'TSTypeReference') {
-    const name = textOf(node.typeName, source);
+    const name = sourceTextOf(node.typeName, source);
     const [all, excluded] = node.typeArguments?.params ?? [];
     if (name === 'Exclude' && all && excluded) {
       const left = inner(excluded).split(' or ');
@@ -94,8 +96,8 @@ function describe(type: Type): string {
     }
     // The other generic types, such as `Readonly`, keep the fields of their argument.
     if (all) return inner(all);
-    const target = declared(source.path, name);
-    return ALIASES[name] ?? (target === null ? code(textOf(node, source)) : describe(target));
+    const target = findDeclaration(source.path, name);
+    return ALIASES[name] ?? (target === null ? code(sourceTextOf(node, source)) : describe(target));
   }
   if (
     node.type === 'TSUnionType' &&
@@ -103,10 +105,10 @@ function describe(type: Type): string {
   )
     return node.types.map(inner).join(' or ');
   const variants = variantsOf(type);
-  return variants.length === 0 ? textOf(node, source) : describeObject(variants);
+  return variants.length === 0 ? sourceTextOf(node, source) : describeObject(variants);
 }
 
-function describeObject(variants: readonly Variant[]): string {
+function describeObject(variants: readonly UnionVariant[]): string {
   for (const tag of ['type', 'kind', 'status']) {
     const tags = [...new Set(variants.map((each) => tagOf(each, tag)))].filter(
       (each) => each !== '',

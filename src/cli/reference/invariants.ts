@@ -11,21 +11,21 @@ import { RULE_NAMES } from '../../sim/broken-rules.ts';
 import { allJudges } from '../../sim/judges/invariant-monitor.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
 import { lackedBy } from '../../tikv/node/all-rules.ts';
-import { code, codes, table, type Parts, type Row } from './markup.ts';
+import { code, codes, table, type ManualParts, type MarkdownRow } from './markup.ts';
 import { WRITABLE_RULES } from '../../tikv/node/writable-rules.ts';
 
-function ruleRow(rule: string): Row {
+function ruleRow(rule: string): MarkdownRow {
   const harmless = HARMLESS_ALONE[rule]?.();
   const note = harmless === undefined ? '' : ` *Switching off only this rule is safe.* ${harmless}`;
   return [code(rule), ruleWords(rule) + note];
 }
 
-function editionRow(edition: number): Row {
+function editionRow(edition: number): MarkdownRow {
   const added = lackedBy(edition - 1).filter((rule) => !lackedBy(edition).includes(rule));
   return [`${edition}`, codes(added)];
 }
 
-export function invariantParts(): Parts {
+export function invariantParts(): ManualParts {
   const rules = RULE_NAMES.filter((rule) => !rule.startsWith('mut:')).toSorted();
   const laterEditions = Array.from(
     { length: NEWEST_EDITION - FIRST_EDITION },

@@ -10,11 +10,11 @@ import { capital } from '../../projections/state/format.ts';
 import { TERMS } from '../../projections/topics/wording/terms.ts';
 import { SCENE_FIELDS } from '../../scenes/scene-fields.ts';
 import { inLanguage } from '../../language/authored.ts';
-import { blocks, code, codes, table, type Parts } from './markup.ts';
+import { blocks, code, codes, table, type ManualParts } from './markup.ts';
 
 const ACRONYMS: ReadonlySet<string> = new Set(['pd', 'mvcc', 'gc']);
 
-export const lessonParts = (): Parts => ({
+export const lessonParts = (): ManualParts => ({
   ...Object.fromEntries(
     CHAPTERS.map((chapter) => [
       chapter.title(),

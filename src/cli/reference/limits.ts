@@ -1,17 +1,17 @@
 // Generates the manual's tables of limits, from the constants that enforce them.
 
 import { BUDGET } from '../../base/expression-interpreter.ts';
-import { LONGEST as CONDITION_MAX } from '../../base/expression-parser.ts';
+import { MAX_EXPRESSION_LENGTH as CONDITION_MAX } from '../../base/expression-parser.ts';
 import { RECORDS_KEPT } from '../../browser/protocol/session-types.ts';
 import * as experiment from '../../experiments/limits.ts';
 import { SCAN_LIMIT_MAX } from '../../lab/verbs/clients.ts';
 import { KEPT_BY_TYPE } from '../../lab/conditions/journal-tail.ts';
-import { LONGEST as LINE_MAX } from '../../lab/console/console.ts';
-import { ROOM } from '../../lab/recording/gate.ts';
+import { LINE_LENGTH_MAX as LINE_MAX } from '../../lab/console/console.ts';
+import { RECORDING_SIZE_MAX } from '../../lab/recording/gate.ts';
 import { LONGEST_RULE } from '../../base/flat-rule.ts';
 import * as input from '../../lab/recording/limits.ts';
 import { LINK_LENGTH_MAX } from '../../lab/recording/link-body.ts';
-import { MADE_MAX as MOMENT_LINK_MAX } from '../../lab/recording/moment-link.ts';
+import { SHARED_LINK_MAX as MOMENT_LINK_MAX } from '../../lab/recording/moment-link.ts';
 import { LINES_MAX } from '../../lab/recording/script.ts';
 import * as schedule from '../../schedules/notation/schedule.ts';
 import { FIXES_MAX, PUZZLE_ORDERS_MAX } from '../../puzzles/puzzle.ts';
@@ -25,18 +25,18 @@ import {
   VERSIONS_KEPT,
 } from '../../projections/state/mvcc.ts';
 import { TASKS_MAX } from '../../grading/assignment.ts';
-import { LONGEST as GRADED_MAX } from '../../grading/grade.ts';
+import { RUN_DURATION_MAX as GRADED_MAX } from '../../grading/grade.ts';
 import { NAME_MAX } from '../../grading/hand-in.ts';
 import { TRIAL_KEYS_MAX, TRIAL_REGIONS_MAX } from '../../scenes/range-or-hash.ts';
-import { MADE_MAX as SCENE_LINK_MAX } from '../../scenes/scene-link.ts';
+import { SCENE_LINK_LENGTH_MAX as SCENE_LINK_MAX } from '../../scenes/scene-link.ts';
 import { LONGEST_SAY, STEPS_MAX } from '../../scenes/scene-reader.ts';
-import { LONGEST as SCENE_TEXT_MAX } from '../../scenes/scene-text.ts';
+import { SCENE_LENGTH_MAX as SCENE_TEXT_MAX } from '../../scenes/scene-yaml.ts';
 import { SCRIPT_TIME_MAX } from '../../scenes/script-recording.ts';
 import * as cluster from '../../sim/cluster-config.ts';
 import { SEED_MAX, TIME_MAX } from '../../sim/recording.ts';
 import * as playground from '../playground/limits.ts';
 import { LIST_ITEMS_MAX } from '../playground/wire/codec.ts';
-import { blocks, bytesText, countText, durationText, table, type Parts } from './markup.ts';
+import { blocks, bytesText, countText, durationText, table, type ManualParts } from './markup.ts';
 
 const characters = (count: number): string => `${countText(count)} characters`;
 /** Uses minutes, the largest unit that a typed duration can have. */
@@ -51,7 +51,7 @@ const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'Regions that you can split by hand. Splits by size go on': countText(input.SPLIT_REGIONS_MAX),
     'Virtual time': `${TIME_MAX / 86_400_000_000} days`,
     Seed: countText(SEED_MAX),
-    'All recorded commands of a cluster, as JSON': characters(ROOM),
+    'All recorded commands of a cluster, as JSON': characters(RECORDING_SIZE_MAX),
     'Histories of a cluster, including undone ones': countText(input.HISTORIES_MAX),
     'The name of a history. Longer ones are cut': characters(input.HISTORY_NAME_MAX),
   },
@@ -151,7 +151,7 @@ const KEPT: Readonly<Record<string, number>> = {
   'Removed versions of each key': COLLECTED_KEPT,
 };
 
-export const limitParts = (): Parts => ({
+export const limitParts = (): ManualParts => ({
   limits: blocks(
     ...Object.entries(LIMITS).flatMap(([title, limits]) => [
       `## ${title}`,

@@ -1,9 +1,9 @@
 // Markdown helpers for the generated parts of the manual.
 
 /** Generated Markdown, keyed by the name in its marker: `<!-- generated: NAME -->`. */
-export type Parts = Readonly<Record<string, string>>;
+export type ManualParts = Readonly<Record<string, string>>;
 
-export type Row = readonly string[];
+export type MarkdownRow = readonly string[];
 
 export const code = (text: string): string => `\`${text}\``;
 
@@ -15,7 +15,7 @@ export const blocks = (...texts: readonly string[]): string =>
 export const fenced = (language: string, lines: readonly string[]): string =>
   [`\`\`\`${language}`, ...lines, '```'].join('\n');
 
-export const table = (head: Row, rows: readonly Row[]): string =>
+export const table = (head: MarkdownRow, rows: readonly MarkdownRow[]): string =>
   [head, head.map(() => '---'), ...rows]
     .map((cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`)
     .join('\n');

@@ -1,9 +1,9 @@
 // Generates the manual's table of the playground's gRPC calls, from the tables that serve them.
 
 import { PD_SERVICES, STORE_SERVICES } from '../playground/services.ts';
-import { code, codes, table, type Parts } from './markup.ts';
+import { code, codes, table, type ManualParts } from './markup.ts';
 
-export const playgroundParts = (): Parts => ({
+export const playgroundParts = (): ManualParts => ({
   calls: table(
     ['Port', 'Service', 'Calls that work'],
     Object.entries({ PD: PD_SERVICES, Store: STORE_SERVICES }).flatMap(([port, services]) =>

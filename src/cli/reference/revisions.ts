@@ -2,9 +2,9 @@
 
 import { listed } from '../../projections/state/format.ts';
 import { UPSTREAM } from '../../projections/topics/rules/upstream.ts';
-import { code, type Parts } from './markup.ts';
+import { code, type ManualParts } from './markup.ts';
 
-export function revisionParts(): Parts {
+export function revisionParts(): ManualParts {
   const pinned = Object.values(UPSTREAM).flatMap(({ name, revision }) =>
     revision === undefined ? [] : [`${name} ${code(revision.slice(0, 8))}`],
   );

@@ -10,14 +10,14 @@ import {
   countText,
   durationText,
   table,
-  type Parts,
-  type Row,
+  type ManualParts,
+  type MarkdownRow,
 } from './markup.ts';
 
 const HEAD = ['Setting and meaning', 'Loom', 'TiKV', 'Range', 'Online'];
 const UNITS = { ms: durationText, bytes: bytesText, count: countText };
 
-export function settingParts(): Parts {
+export function settingParts(): ManualParts {
   const names = Object.keys(SETTINGS) as SettingName[];
   const groups = new Set(names.map((name) => name.replace(/\..*/, '')));
   const sections = [...groups].flatMap((group) => [
@@ -27,13 +27,13 @@ export function settingParts(): Parts {
   return { settings: blocks(...sections) };
 }
 
-const row = (name: SettingName): Row => [
+const row = (name: SettingName): MarkdownRow => [
   `${code(name)}: ${settingDescription(name)}`,
   ...values(SETTINGS[name]),
   changeableSettings.includes(name) ? 'yes' : 'no',
 ];
 
-function values(setting: Setting): Row {
+function values(setting: Setting): MarkdownRow {
   if (setting.unit === 'switch') return [`${setting.teach}`, `${setting.tikv}`, 'true or false'];
   // A number stays on one line with its unit.
   const text = (value: number) => UNITS[setting.unit](value).replace(' ', '\u00a0');

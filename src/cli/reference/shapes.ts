@@ -3,7 +3,13 @@
 
 import type { Shape } from '../../lab/conditions/shape.ts';
 import { RECORDS } from './conditions.ts';
-import { declared, textOf, variantsOf, type Type, type Variant } from './declarations.ts';
+import {
+  findDeclaration,
+  sourceTextOf,
+  variantsOf,
+  type DeclaredType,
+  type UnionVariant,
+} from './declarations.ts';
 import { tagOf } from './events.ts';
 
 export const SHAPES_FILE = 'src/lab/conditions/shapes.ts';
@@ -15,8 +21,8 @@ export function shapesSource(): string {
         [name, name.endsWith('s') ? ([recordShape(title)] as const) : recordShape(title)] as const,
     ),
   );
-  const events = new Map<string, Variant[]>();
-  for (const event of variantsOf(declared('src/sim/event.ts', 'EventOf')))
+  const events = new Map<string, UnionVariant[]>();
+  for (const event of variantsOf(findDeclaration('src/sim/event.ts', 'JournalEventOf')))
     events.set(tagOf(event), [...(events.get(tagOf(event)) ?? []), event]);
   const table = (name: string, rows: readonly (readonly [string, Shape])[]) => [
     '',
@@ -38,32 +44,32 @@ export function shapesSource(): string {
   ].join('\n');
 }
 
-const plain = (names: string): Record<string, Shape> =>
+const scalarFields = (names: string): Record<string, Shape> =>
   Object.fromEntries(names.split(' ').map((name) => [name, 0]));
 
 /** The fields that are records or lists of records, and those that only some records have. */
-function more(title: string): Record<string, Shape> {
-  if (title === 'Entry') return plain('key value');
+function extraFields(title: string): Record<string, Shape> {
+  if (title === 'Entry') return scalarFields('key value');
   if (title === 'Peer')
     return {
       progress: [
-        plain('peer store matched next state inflight paused pendingSnapshot recentActive'),
+        scalarFields('peer store matched next state inflight paused pendingSnapshot recentActive'),
       ],
     };
   if (title !== 'Client') return {};
   const operation = recordShape('Operation');
-  return { open: [operation], last: operation, cached: [plain('region leader')] };
+  return { open: [operation], last: operation, cached: [scalarFields('region leader')] };
 }
 
 const recordShape = (title: string): Shape => ({
-  ...plain(Object.keys(RECORDS[title]?.fields ?? {}).join(' ')),
-  ...more(title),
+  ...scalarFields(Object.keys(RECORDS[title]?.fields ?? {}).join(' ')),
+  ...extraFields(title),
 });
 
 /** The nesting depth to which fields are listed. Below that, any field is accepted. */
 const DEPTH = 3;
 
-function objectShape(variants: readonly Variant[], depth: number): Shape {
+function objectShape(variants: readonly UnionVariant[], depth: number): Shape {
   const shapes = new Map<string, Shape>();
   for (const { name, type } of variants.flatMap(({ fields }) => fields)) {
     const shape = shapeOf(type, depth - 1);
@@ -79,7 +85,7 @@ function objectShape(variants: readonly Variant[], depth: number): Shape {
 const SCALAR = /^TS(?:String|Number|Boolean|Null|Undefined)Keyword$|^TS(?:Template)?LiteralType$/;
 
 /** Returns null wherever the declarations are not straightforward, so that `check` never rejects a field that exists. */
-function shapeOf(type: Type, depth: number): Shape {
+function shapeOf(type: DeclaredType, depth: number): Shape {
   const members = membersOf(type);
   const others = members.filter(({ node }) => !SCALAR.test(node.type));
   const [first] = others;
@@ -92,19 +98,19 @@ function shapeOf(type: Type, depth: number): Shape {
 }
 
 /** The members of a union, with type names resolved. */
-function membersOf(type: Type): Type[] {
+function membersOf(type: DeclaredType): DeclaredType[] {
   const { node, source } = type;
-  const inner = (each: Type['node']) => membersOf({ node: each, source });
+  const inner = (each: DeclaredType['node']) => membersOf({ node: each, source });
   if (node.type === 'TSUnionType') return node.types.flatMap(inner);
   if (node.type === 'TSParenthesizedType') return inner(node.typeAnnotation);
   if (node.type === 'TSTypeOperator' && node.operator === 'readonly')
     return inner(node.typeAnnotation);
   const isName = node.type === 'TSTypeReference' && !node.typeArguments;
-  const target = isName ? declared(source.path, textOf(node.typeName, source)) : null;
+  const target = isName ? findDeclaration(source.path, sourceTextOf(node.typeName, source)) : null;
   return target === null ? [type] : membersOf(target);
 }
 
-function isPlainObject({ node, source }: Type): boolean {
+function isPlainObject({ node, source }: DeclaredType): boolean {
   const isField = ({ type }: { type: string }) => type === 'TSPropertySignature';
   if (node.type === 'TSTypeLiteral') return node.members.every(isField);
   if (node.type === 'TSInterfaceDeclaration')

@@ -1,6 +1,6 @@
 // Generates the manual's table of `loom` subcommands, each with a link to the page that explains it.
 
-import { code, table, type Parts } from './markup.ts';
+import { code, table, type ManualParts } from './markup.ts';
 
 /** Subcommands not listed here have their own section in command-line.md. */
 const EXPLAINED_IN: Readonly<Record<string, string>> = {
@@ -19,7 +19,7 @@ const EXPLAINED_IN: Readonly<Record<string, string>> = {
 
 export const subcommandParts = (
   subcommands: readonly { readonly name: string; readonly summary: string }[],
-): Parts => ({
+): ManualParts => ({
   subcommands: table(
     ['Subcommand', 'What it does'],
     subcommands.map(({ name, summary }) => [

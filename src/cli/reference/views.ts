@@ -3,8 +3,8 @@
 import { FIGURES } from '../../projections/pictures/figures/all.ts';
 import { capital } from '../../projections/state/format.ts';
 import {
-  rowOf,
-  named,
+  viewRowOf,
+  resolveView,
   isLarge,
   viewAt,
   DEMO_VIEWS,
@@ -13,9 +13,9 @@ import {
   type FigureName,
   type DemoView,
 } from '../../projections/pictures/views/names.ts';
-import { code, table, type Parts, type Row } from './markup.ts';
+import { code, table, type ManualParts, type MarkdownRow } from './markup.ts';
 
-export const viewParts = (): Parts => ({
+export const viewParts = (): ManualParts => ({
   'names of views': table(
     ['Name', 'What it shows', 'In lessons', 'In demos', '`?bench=`'],
     DEMO_VIEWS.map(nameRow),
@@ -24,7 +24,7 @@ export const viewParts = (): Parts => ({
   'marks of pictures': table(
     ['`picture`', 'Highlight', 'What it names'],
     PICTURES.flatMap((picture) =>
-      Object.entries(named(picture).marks ?? {}).map(([word, about]) => [
+      Object.entries(resolveView(picture).marks ?? {}).map(([word, about]) => [
         code(picture),
         code(`mark:${word}`),
         about(),
@@ -33,9 +33,9 @@ export const viewParts = (): Parts => ({
   ),
 });
 
-function nameRow(name: DemoView): Row {
-  const { view, about, namedIn } = named(name);
-  const { entry, address = '' } = rowOf(view);
+function nameRow(name: DemoView): MarkdownRow {
+  const { view, about, namedIn } = resolveView(name);
+  const { entry, address = '' } = viewRowOf(view);
   return [
     code(name),
     capital(about?.() ?? entry?.().title ?? ''),

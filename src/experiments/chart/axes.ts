@@ -4,20 +4,20 @@
 import { max, sum } from 'd3';
 import { clippedTo, textWidth } from '../../language/text-width.ts';
 import { measureWords } from '../value-words.ts';
-import { SHELF_NAMES } from './chart-words.ts';
-import { columnLabels, columnsOf, type Column, type ColumnLabel } from './columns.ts';
+import { STRIP_NAMES } from './chart-words.ts';
+import { columnLabels, chartColumnsOf, type ChartColumn, type ColumnLabel } from './columns.ts';
 import { fitBeside, guessLabel, LABELS_WIDTH, legendOf, resultLabels } from './labels.ts';
-import { lineMark, type Mark, type Size, type TextMark } from './marks.ts';
-import { shelfOf, type Plotted, type ShelfKind } from './plotted.ts';
+import { lineMark, type ChartMark, type ChartSize, type TextMark } from './marks.ts';
+import { stripOf, type PlotData, type StripKind } from './plot-data.ts';
 import { valueAxis, type ValueAxis } from './value-axis.ts';
 
-export interface Shelf {
-  readonly kind: ShelfKind;
+export interface ChartStrip {
+  readonly kind: StripKind;
   readonly top: number;
   readonly height: number;
 }
 
-export interface Axes extends Size {
+export interface Axes extends ChartSize {
   /** The edges of the grid. */
   readonly left: number;
   readonly right: number;
@@ -28,9 +28,9 @@ export interface Axes extends Size {
   /** The font size of the axes' text. */
   readonly type: number;
   readonly value: ValueAxis;
-  readonly columns: readonly Column[];
+  readonly columns: readonly ChartColumn[];
   readonly columnLabels: readonly ColumnLabel[];
-  readonly shelves: readonly Shelf[];
+  readonly shelves: readonly ChartStrip[];
   readonly hasLegend: boolean;
 }
 
@@ -38,13 +38,13 @@ const NARROW = 880;
 const LINE = 18;
 const GAP = 10;
 /** The labels of the columns and the title of their axis take at most this height. */
-const FOOT_MAX = 72;
+const FOOTER_MAX = 72;
 const TICK_WIDTH_MAX = 110;
 
 /** A yes/no measure has its two strips before any run, so that the axes do not move when the runs begin. */
-function shelvesInUse(plotted: Plotted): { above: ShelfKind[]; below: ShelfKind[] } {
+function stripsInUse(plotted: PlotData): { above: StripKind[]; below: StripKind[] } {
   const used = new Set(
-    plotted.points.flatMap(({ runs }) => runs.map((run) => shelfOf(plotted, run))),
+    plotted.points.flatMap(({ runs }) => runs.map((run) => stripOf(plotted, run))),
   );
   if (plotted.measure.summary === 'share') used.add('yes').add('no');
   return {
@@ -54,37 +54,37 @@ function shelvesInUse(plotted: Plotted): { above: ShelfKind[]; below: ShelfKind[
 }
 
 /** With `isBare`, no space is reserved for the strips and the legend that the runs will add. */
-export function axesOf(plotted: Plotted, size: Size, { isBare = false } = {}): Axes {
+export function axesOf(plotted: PlotData, size: ChartSize, { isBare = false } = {}): Axes {
   const { experiment, measure, span } = plotted;
   const { width, height } = size;
   const type = width < NARROW ? 12 : 14;
   const labels = [...resultLabels(plotted), guessLabel(plotted)];
-  const hasLegend = !fitBeside(labels, { width, height: height - FOOT_MAX });
-  const { above, below } = isBare ? { above: [], below: [] } : shelvesInUse(plotted);
+  const hasLegend = !fitBeside(labels, { width, height: height - FOOTER_MAX });
+  const { above, below } = isBare ? { above: [], below: [] } : stripsInUse(plotted);
   const names = [
     ...valueAxis(span, 0, height).ticks.map((tick) => measureWords(measure, tick)),
-    ...[...above, ...below].map((kind) => SHELF_NAMES[kind]()),
+    ...[...above, ...below].map((kind) => STRIP_NAMES[kind]()),
   ];
   const left =
     GAP + Math.min(TICK_WIDTH_MAX, 4 + (max(names, (name) => textWidth(name, type)) ?? 0));
   const right = hasLegend ? width : width - LABELS_WIDTH;
-  const columns = columnsOf(experiment.x, left, right);
+  const columns = chartColumnsOf(experiment.x, left, right);
   const named = columnLabels(experiment.x, columns, { width, type });
-  const base = height - FOOT_MAX + (named.some(({ row }) => row > 0) ? 0 : LINE);
-  const roof = LINE + (hasLegend && !isBare ? legendOf(labels, width).height : 0);
-  const shelfHeight = (kind: ShelfKind): number =>
-    kind === 'yes' || kind === 'no' ? Math.max(LINE, (base - roof) / 9) : LINE;
-  const taken = (kinds: readonly ShelfKind[]): number =>
-    sum(kinds, (kind) => shelfHeight(kind) + GAP);
-  const stacked = (kinds: readonly ShelfKind[], from: number): Shelf[] =>
+  const base = height - FOOTER_MAX + (named.some(({ row }) => row > 0) ? 0 : LINE);
+  const headerHeight = LINE + (hasLegend && !isBare ? legendOf(labels, width).height : 0);
+  const stripHeight = (kind: StripKind): number =>
+    kind === 'yes' || kind === 'no' ? Math.max(LINE, (base - headerHeight) / 9) : LINE;
+  const taken = (kinds: readonly StripKind[]): number =>
+    sum(kinds, (kind) => stripHeight(kind) + GAP);
+  const stacked = (kinds: readonly StripKind[], from: number): ChartStrip[] =>
     kinds.map((kind, i) => ({
       kind,
       top: from + taken(kinds.slice(0, i)),
-      height: shelfHeight(kind),
+      height: stripHeight(kind),
     }));
-  const top = roof + taken(above);
+  const top = headerHeight + taken(above);
   const bottom = Math.max(top + LINE, base - taken(below));
-  const shelves = [...stacked(above, roof), ...stacked(below, bottom + GAP)];
+  const shelves = [...stacked(above, headerHeight), ...stacked(below, bottom + GAP)];
   const value = valueAxis(span, top, bottom);
   return {
     width,
@@ -113,7 +113,7 @@ const nameMark = ({ left, type }: Axes, name: string, y: number): TextMark => ({
   anchor: 'end',
 });
 
-export function axisMarks({ experiment, measure }: Plotted, axes: Axes): Mark[] {
+export function axisMarks({ experiment, measure }: PlotData, axes: Axes): ChartMark[] {
   const { left, right, bottom, base, type, value } = axes;
   const grid = value.ticks.flatMap((tick) => {
     const y = value.y(tick);
@@ -122,11 +122,11 @@ export function axisMarks({ experiment, measure }: Plotted, axes: Axes): Mark[] 
       nameMark(axes, measureWords(measure, tick), y),
     ];
   });
-  const shelves = axes.shelves.flatMap(({ kind, top, height }): Mark[] => [
+  const shelves = axes.shelves.flatMap(({ kind, top, height }): ChartMark[] => [
     { kind: 'rect', x: left, y: top, width: right - left, height, radius: 4, fill: 'panel' },
-    nameMark(axes, SHELF_NAMES[kind](), top + height / 2),
+    nameMark(axes, STRIP_NAMES[kind](), top + height / 2),
   ]);
-  const names = axes.columnLabels.map(({ text, x, row }): Mark => {
+  const names = axes.columnLabels.map(({ text, x, row }): ChartMark => {
     const y = base + (row + 1) * LINE;
     return { kind: 'text', x, y, text, size: type, fill: 'muted', anchor: 'middle' };
   });

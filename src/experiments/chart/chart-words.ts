@@ -2,12 +2,12 @@
 
 import { clippedTo } from '../../language/text-width.ts';
 import { paragraph, t } from '../../language/translate.ts';
-import type { Varied } from '../experiment.ts';
+import type { VariedParam } from '../experiment.ts';
 import { variedWords } from '../value-words.ts';
 import { spacingOf } from './columns.ts';
-import type { Plotted, ShelfKind } from './plotted.ts';
+import type { PlotData, StripKind } from './plot-data.ts';
 
-export const SHELF_NAMES: Readonly<Record<ShelfKind, () => string>> = {
+export const STRIP_NAMES: Readonly<Record<StripKind, () => string>> = {
   late: () => t('Late'),
   yes: () => t('Yes'),
   no: () => t('No'),
@@ -16,13 +16,13 @@ export const SHELF_NAMES: Readonly<Record<ShelfKind, () => string>> = {
 };
 
 /** A word is clear by itself, but a number needs its label. A long label is truncated, so that the number stays visible. */
-export function seriesName(series: Varied, index: number): string {
+export function seriesName(series: VariedParam, index: number): string {
   const value = variedWords(series, index);
   if (series.names !== null || typeof series.values[index] === 'string') return value;
   return t('{label}: {value}', { label: clippedTo(series.label, 14, 130), value });
 }
 
-export function scaleWords({ experiment, span }: Plotted): string {
+export function scaleWords({ experiment, span }: PlotData): string {
   const spacing = spacingOf(experiment.x);
   if (spacing === 'log')
     return span.isLog ? t('Both axes are logarithmic.') : t('The horizontal axis is logarithmic.');
@@ -33,7 +33,7 @@ export function scaleWords({ experiment, span }: Plotted): string {
 }
 
 /** The page passes a `clickHint`, which an exported file does not have. */
-export function readingWords(plotted: Plotted, invitation: string | null = null): string {
+export function readingWords(plotted: PlotData, clickHint: string | null = null): string {
   const { measure, points, series, dotsEach } = plotted;
   const isShare = measure.summary === 'share';
   const bands = isShare
@@ -41,7 +41,7 @@ export function readingWords(plotted: Plotted, invitation: string | null = null)
     : t('Large marks are medians, and a colored band holds 80% of runs.');
   return paragraph([
     t('Each small dot is one run.'),
-    invitation,
+    clickHint,
     points.some(({ runs }) => runs.length > dotsEach)
       ? t('About {count, number} runs are drawn for each point, but all of them count.', {
           count: dotsEach,

@@ -2,13 +2,13 @@
 
 import { extent, pairs, rank, scaleLinear, scaleLog } from 'd3';
 import { clippedTo, textWidth } from '../../language/text-width.ts';
-import type { Varied } from '../experiment.ts';
+import type { VariedParam } from '../experiment.ts';
 import { variedWords } from '../value-words.ts';
 
 /** `even` is for numbers that no scale can keep apart, and `named` for values that are not numbers. */
 export type Spacing = 'linear' | 'log' | 'even' | 'named';
 
-export interface Column {
+export interface ChartColumn {
   /** An index into the varied values. */
   readonly index: number;
   readonly x: number;
@@ -24,13 +24,13 @@ export interface ColumnLabel {
 
 /** Columns that are closer than this share of the axis cannot be told apart. */
 const GAP_MIN = 0.02;
-const ROOM_MAX = 104;
+const WIDTH_MAX = 104;
 const LABEL_GAP = 8;
 /** With more numbers than this, omitting some labels is easier to read than two rows of them. */
 const STAGGERED_MAX = 12;
 
 /** Maps each value to a position from 0 to 1. */
-function placesOf({ values }: Varied, spacing: Spacing): number[] {
+function positionsOf({ values }: VariedParam, spacing: Spacing): number[] {
   if (spacing === 'named')
     return values.map((_, i) => scaleLinear([0, values.length - 1], [0, 1])(i));
   const numbers = spacing === 'even' ? [...rank(values.map(Number))] : values.map(Number);
@@ -38,35 +38,37 @@ function placesOf({ values }: Varied, spacing: Spacing): number[] {
   return numbers.map((spacing === 'log' ? scaleLog() : scaleLinear()).domain([low, high]));
 }
 
-export function spacingOf(varied: Varied): Spacing {
+export function spacingOf(varied: VariedParam): Spacing {
   if (!varied.values.every((value) => typeof value === 'number')) return 'named';
   const isPositive = varied.values.every((value) => value > 0);
   const keepsApart = (spacing: Spacing): boolean =>
-    pairs(placesOf(varied, spacing).toSorted((a, b) => a - b)).every(([a, b]) => b - a >= GAP_MIN);
+    pairs(positionsOf(varied, spacing).toSorted((a, b) => a - b)).every(
+      ([a, b]) => b - a >= GAP_MIN,
+    );
   if (varied.scale === 'linear' && keepsApart('linear')) return 'linear';
   return isPositive && keepsApart('log') ? 'log' : 'even';
 }
 
 /** Returns the columns from left to right. */
-export function columnsOf(varied: Varied, left: number, right: number): Column[] {
+export function chartColumnsOf(varied: VariedParam, left: number, right: number): ChartColumn[] {
   const spacing = spacingOf(varied);
   const share = (right - left) / varied.values.length;
-  const widest = spacing === 'named' ? share : Math.min(share, ROOM_MAX);
+  const widest = spacing === 'named' ? share : Math.min(share, WIDTH_MAX);
   const toX = scaleLinear([left + widest / 2, right - widest / 2]);
-  const placed = placesOf(varied, spacing)
+  const placed = positionsOf(varied, spacing)
     .map((place, index) => ({ index, x: toX(place) }))
     .toSorted((a, b) => a.x - b.x);
   return placed.map(({ index, x }, i) => {
     const before = x - (placed[i - 1]?.x ?? -Infinity);
     const after = (placed[i + 1]?.x ?? Infinity) - x;
-    return { index, x, room: 0.86 * Math.min(widest, before, after, 3 * ROOM_MAX) };
+    return { index, x, room: 0.86 * Math.min(widest, before, after, 3 * WIDTH_MAX) };
   });
 }
 
 /** A label that would touch its neighbor moves to a second row. If that is taken too, it is left out. */
 export function columnLabels(
-  varied: Varied,
-  columns: readonly Column[],
+  varied: VariedParam,
+  columns: readonly ChartColumn[],
   { width, type }: { readonly width: number; readonly type: number },
 ): ColumnLabel[] {
   const isDense = columns.length > STAGGERED_MAX && spacingOf(varied) !== 'named';
@@ -75,7 +77,7 @@ export function columnLabels(
     const text = clippedTo(
       variedWords(varied, column.index),
       type,
-      Math.min(width / 2, Math.max(ROOM_MAX, 2 * column.room)),
+      Math.min(width / 2, Math.max(WIDTH_MAX, 2 * column.room)),
     );
     const half = textWidth(text, type) / 2;
     const x = Math.max(half, Math.min(column.x, width - half));

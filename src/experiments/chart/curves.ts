@@ -1,14 +1,14 @@
 // Draws the curves of an experiment's chart: each series' band and line, the theories' predictions, and the user's guess.
 
 import { area, groups, line, pairs } from 'd3';
-import type { Guess, Theory } from '../experiment.ts';
+import type { CurveGuess, Theory } from '../experiment.ts';
 import type { Axes } from './axes.ts';
 import { FEW } from './dots.ts';
 import { isContinuous, isLine } from './labels.ts';
-import { GUESS_LINE, seriesLook, theoryLine, theoryMarker } from './looks.ts';
-import { lineMark, type Mark, type Spot } from './marks.ts';
-import type { PlacedPoint } from './places.ts';
-import type { Plotted } from './plotted.ts';
+import { GUESS_LINE, seriesStyle, theoryLine, theoryMarker } from './series-styles.ts';
+import { lineMark, type ChartMark, type ChartPoint } from './marks.ts';
+import type { PlacedPoint } from './place-points.ts';
+import type { PlotData } from './plot-data.ts';
 
 const LINE_WIDTH = 3;
 const STRIPE = 14;
@@ -18,23 +18,23 @@ const bySeries = (points: readonly PlacedPoint[]): [number, PlacedPoint[]][] =>
   groups(points, ({ series }) => series);
 
 /** A missing point leaves a gap. */
-const pathThrough = (spots: readonly (Spot | null)[]): string =>
-  line<Spot | null>(
-    (spot) => spot?.x ?? 0,
-    (spot) => spot?.y ?? 0,
+const pathThrough = (positions: readonly (ChartPoint | null)[]): string =>
+  line<ChartPoint | null>(
+    (position) => position?.x ?? 0,
+    (position) => position?.y ?? 0,
   )
-    .defined((spot) => spot !== null)
-    .digits(1)(spots) ?? '';
+    .defined((position) => position !== null)
+    .digits(1)(positions) ?? '';
 
 /** A share has an error bar, and a median that is not part of a line has a box. */
 function intervalMarks(
-  { measure }: Plotted,
+  { measure }: PlotData,
   { summary, marker, series, room }: PlacedPoint,
   { value }: Axes,
-): Mark[] {
+): ChartMark[] {
   if (summary.estimate === null || marker === null) return [];
   const { x } = marker;
-  const { paint } = seriesLook(series);
+  const { paint } = seriesStyle(series);
   const top = value.y(summary.estimate.high);
   const bottom = value.y(summary.estimate.low);
   if (measure.summary === 'share') {
@@ -57,7 +57,11 @@ function intervalMarks(
   ];
 }
 
-export function bandMarks(plotted: Plotted, points: readonly PlacedPoint[], axes: Axes): Mark[] {
+export function bandMarks(
+  plotted: PlotData,
+  points: readonly PlacedPoint[],
+  axes: Axes,
+): ChartMark[] {
   if (plotted.measure.summary === 'share' || !isContinuous(plotted))
     return points.flatMap((point) => intervalMarks(plotted, point, axes));
   const band = area<PlacedPoint>()
@@ -69,41 +73,46 @@ export function bandMarks(plotted: Plotted, points: readonly PlacedPoint[], axes
   return bySeries(points).map(([series, own]) => ({
     kind: 'path',
     d: band(own) ?? '',
-    fill: seriesLook(series).paint,
+    fill: seriesStyle(series).paint,
     opacity: BAND_OPACITY,
   }));
 }
 
 /** Where series coincide, their common segment is striped in all of their colors. */
-export function seriesLines({ experiment }: Plotted, points: readonly PlacedPoint[]): Mark[] {
+export function seriesLines({ experiment }: PlotData, points: readonly PlacedPoint[]): ChartMark[] {
   // A few runs often lie right on their line, where a thick line would hide them.
   const strokeWidth = experiment.seeds <= FEW ? LINE_WIDTH / 2 : LINE_WIDTH;
-  const stretches = bySeries(points).flatMap(([series, own]) =>
+  const segments = bySeries(points).flatMap(([series, own]) =>
     pairs(own).flatMap(([a, b]) =>
       a.marker === null || b.marker === null
         ? []
         : [{ series, from: { x: a.x, y: a.marker.y }, to: { x: b.x, y: b.marker.y } }],
     ),
   );
-  const meet = (a: Spot, b: Spot): boolean => a.x === b.x && Math.abs(a.y - b.y) < LINE_WIDTH;
-  return stretches.map((stretch) => {
-    const { series, from, to } = stretch;
-    const common = stretches.filter((other) => meet(other.from, from) && meet(other.to, to));
-    const covered = common.indexOf(stretch);
-    const look = { stroke: seriesLook(series).paint, strokeWidth };
+  const meet = (a: ChartPoint, b: ChartPoint): boolean =>
+    a.x === b.x && Math.abs(a.y - b.y) < LINE_WIDTH;
+  return segments.map((segment) => {
+    const { series, from, to } = segment;
+    const common = segments.filter((other) => meet(other.from, from) && meet(other.to, to));
+    const covered = common.indexOf(segment);
+    const look = { stroke: seriesStyle(series).paint, strokeWidth };
     const dash = [(common.length - covered) * STRIPE - LINE_WIDTH, covered * STRIPE + LINE_WIDTH];
     return lineMark(from, to, covered === 0 ? look : { ...look, dash });
   });
 }
 
-function predicted({ values }: Theory, { index, x }: PlacedPoint, axes: Axes): Spot | null {
+function predicted({ values }: Theory, { index, x }: PlacedPoint, axes: Axes): ChartPoint | null {
   const value = values[index] ?? null;
   return value === null ? null : { x, y: axes.value.y(value) };
 }
 
 /** A theory's lines are one path, so that they are no darker where they coincide. */
-export function theoryLines(plotted: Plotted, points: readonly PlacedPoint[], axes: Axes): Mark[] {
-  return plotted.theories.flatMap((theory, i): Mark[] => {
+export function theoryLines(
+  plotted: PlotData,
+  points: readonly PlacedPoint[],
+  axes: Axes,
+): ChartMark[] {
+  return plotted.theories.flatMap((theory, i): ChartMark[] => {
     if (!isLine(plotted, theory)) return [];
     const paths = bySeries(points).map(([, own]) =>
       pathThrough(own.map((point) => predicted(theory, point, axes))),
@@ -113,32 +122,32 @@ export function theoryLines(plotted: Plotted, points: readonly PlacedPoint[], ax
 }
 
 export function theoryMarkers(
-  plotted: Plotted,
+  plotted: PlotData,
   points: readonly PlacedPoint[],
   axes: Axes,
-): Mark[] {
+): ChartMark[] {
   return plotted.theories.flatMap((theory, i) => {
     if (isLine(plotted, theory)) return [];
     return points
       .flatMap((point) => predicted(theory, point, axes) ?? [])
-      .map((spot) => theoryMarker(i, spot));
+      .map((position) => theoryMarker(i, position));
   });
 }
 
 export function guessMarks(
-  guess: Guess,
+  guess: CurveGuess,
   places: readonly Pick<PlacedPoint, 'column' | 'x'>[],
   axes: Axes,
-): Mark[] {
-  const spots = places.map(({ column, x }) => {
+): ChartMark[] {
+  const positions = places.map(({ column, x }) => {
     const value = guess[column] ?? null;
     return value === null ? null : { x, y: axes.value.y(value) };
   });
-  const [first = null] = spots;
+  const [first = null] = positions;
   // A single point would not draw a line, so it is widened.
   const through =
-    spots.length === 1 && first !== null
+    positions.length === 1 && first !== null
       ? [-40, 40].map((dx) => ({ ...first, x: first.x + dx }))
-      : spots;
+      : positions;
   return [{ kind: 'path', d: pathThrough(through), ...GUESS_LINE }];
 }

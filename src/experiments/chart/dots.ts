@@ -3,15 +3,15 @@
 
 import { groups, least, max, range } from 'd3';
 import { must } from '../../base/assert.ts';
-import type { Run } from '../experiment.ts';
-import type { Axes, Shelf } from './axes.ts';
-import { MARKER_RADIUS, seriesLook } from './looks.ts';
-import { rounded, type Mark, type Spot } from './marks.ts';
-import type { Lane, PlacedPoint } from './places.ts';
-import { shelfOf, type Plotted, type ShelfKind } from './plotted.ts';
+import type { ExperimentRun } from '../experiment.ts';
+import type { Axes, ChartStrip } from './axes.ts';
+import { MARKER_RADIUS, seriesStyle } from './series-styles.ts';
+import { rounded, type ChartMark, type ChartPoint } from './marks.ts';
+import type { ColumnSlot, PlacedPoint } from './place-points.ts';
+import { stripOf, type PlotData, type StripKind } from './plot-data.ts';
 
-export interface Dot extends Spot {
-  readonly run: Run;
+export interface Dot extends ChartPoint {
+  readonly run: ExperimentRun;
   readonly series: number;
   readonly size: number;
   readonly shape: keyof typeof SHAPES;
@@ -24,10 +24,10 @@ const SHAPES = { dot: 'h0', arrow: 'v-11m-3,3l3,-3l3,3', cross: 'm-2.5,-2.5l5,5m
 export const FEW = 40;
 const MANY = 300;
 const SIZE_MIN = 3;
-const SHELF_PITCH_MAX = 8;
+const STRIP_PITCH_MAX = 8;
 
 /** Picks evenly from sorted runs, so that the dots keep their distribution and both of its ends. */
-function thinned(runs: readonly Run[], share: number): readonly Run[] {
+function thinned(runs: readonly ExperimentRun[], share: number): readonly ExperimentRun[] {
   const count = Math.max(2, Math.round(runs.length * share));
   if (count >= runs.length) return runs;
   return range(count).map((i) =>
@@ -35,16 +35,24 @@ function thinned(runs: readonly Run[], share: number): readonly Run[] {
   );
 }
 
-function runsOn(plotted: Plotted, { runs }: PlacedPoint, shelf: ShelfKind | null): readonly Run[] {
-  const there = runs.filter((run) => shelfOf(plotted, run) === shelf);
+function runsOn(
+  plotted: PlotData,
+  { runs }: PlacedPoint,
+  strip: StripKind | null,
+): readonly ExperimentRun[] {
+  const there = runs.filter((run) => stripOf(plotted, run) === strip);
   return there.length === 0 ? there : thinned(there, plotted.dotsEach / runs.length);
 }
 
-const squaredDistance = (a: Spot, b: Spot): number =>
+const squaredDistance = (a: ChartPoint, b: ChartPoint): number =>
   (a.x - b.x) * (a.x - b.x) + (a.y - b.y) * (a.y - b.y);
 
 /** Moves each dot sideways to the first free track. If the tracks are wider than the column, the swarm shrinks. */
-function swarm(dots: readonly Dot[], { x, room }: Lane, markers: readonly Spot[]): Dot[] {
+function swarm(
+  dots: readonly Dot[],
+  { x, room }: ColumnSlot,
+  markers: readonly ChartPoint[],
+): Dot[] {
   const lastOnTrack: number[] = [];
   const spread = dots
     .toSorted((a, b) => a.y - b.y)
@@ -72,7 +80,7 @@ function swarm(dots: readonly Dot[], { x, room }: Lane, markers: readonly Spot[]
 }
 
 function swarmDots(
-  plotted: Plotted,
+  plotted: PlotData,
   points: readonly PlacedPoint[],
   axes: Axes,
   most: number,
@@ -99,15 +107,15 @@ function swarmDots(
 }
 
 /** All blocks have the same width and pitch, so their heights can be compared. */
-function shelfDots(
-  plotted: Plotted,
+function stripDots(
+  plotted: PlotData,
   points: readonly PlacedPoint[],
-  shelf: Shelf,
+  strip: ChartStrip,
   most: number,
 ): Dot[] {
-  const { kind, top, height } = shelf;
+  const { kind, top, height } = strip;
   const width = Math.min(...points.map(({ lane }) => lane.room));
-  const pitch = Math.min(SHELF_PITCH_MAX, Math.sqrt((width * (height - 6)) / most));
+  const pitch = Math.min(STRIP_PITCH_MAX, Math.sqrt((width * (height - 6)) / most));
   const rows = Math.max(1, Math.floor((height - 6) / pitch));
   const perRow = Math.max(Math.ceil(most / rows), Math.min(most, 10, Math.floor(width / pitch)));
   const step = Math.min(pitch, width / perRow);
@@ -123,15 +131,15 @@ function shelfDots(
 
 /** Runs without a value are the exception, so one row holds them. */
 function rowDots(
-  plotted: Plotted,
+  plotted: PlotData,
   points: readonly PlacedPoint[],
-  { kind, top, height }: Shelf,
+  { kind, top, height }: ChartStrip,
 ): Dot[] {
   const shape = kind === 'late' ? 'arrow' : kind === 'failed' ? 'cross' : 'dot';
   const y = top + height / 2 + (shape === 'arrow' ? 5 : 0);
   return points.flatMap((point) => {
     const runs = runsOn(plotted, point, kind);
-    const step = Math.min(SHELF_PITCH_MAX, point.lane.room / runs.length);
+    const step = Math.min(STRIP_PITCH_MAX, point.lane.room / runs.length);
     return runs.map((run, i): Dot => {
       const x = point.lane.x + (i - (runs.length - 1) / 2) * step;
       return { run, series: point.series, x, y, size: 5, shape };
@@ -139,29 +147,29 @@ function rowDots(
   });
 }
 
-export function dotsOf(plotted: Plotted, points: readonly PlacedPoint[], axes: Axes): Dot[] {
+export function dotsOf(plotted: PlotData, points: readonly PlacedPoint[], axes: Axes): Dot[] {
   // The planned seeds count too, so that the dots keep their size while the runs come in.
   const most = Math.min(
     plotted.dotsEach,
     Math.max(plotted.experiment.seeds, ...points.map(({ runs }) => runs.length)),
   );
-  const shelved = axes.shelves.flatMap((shelf) =>
-    shelf.kind === 'yes' || shelf.kind === 'no'
-      ? shelfDots(plotted, points, shelf, most)
-      : rowDots(plotted, points, shelf),
+  const onStrips = axes.shelves.flatMap((strip) =>
+    strip.kind === 'yes' || strip.kind === 'no'
+      ? stripDots(plotted, points, strip, most)
+      : rowDots(plotted, points, strip),
   );
-  return [...swarmDots(plotted, points, axes, most), ...shelved];
+  return [...swarmDots(plotted, points, axes, most), ...onStrips];
 }
 
 /** A point's dots are one path, because thousands of elements would slow the page down. */
-export function dotMarks(dots: readonly Dot[]): Mark[] {
+export function dotMarks(dots: readonly Dot[]): ChartMark[] {
   return groups(dots, ({ run, shape, size }) => [run.point, shape, size].join()).map(
     ([, alike]) => {
       const { series, shape, size } = must(alike[0], 'a dot');
       return {
         kind: 'path',
         d: alike.map(({ x, y }) => `M${rounded(x)},${rounded(y)}${SHAPES[shape]}`).join(''),
-        stroke: shape === 'cross' ? 'fault' : seriesLook(series).paint,
+        stroke: shape === 'cross' ? 'fault' : seriesStyle(series).paint,
         strokeWidth: shape === 'dot' ? rounded(size) : 1.5,
         // The smallest dots would vanish if they were translucent.
         opacity: shape === 'dot' && size >= 2 ? 0.62 : 1,
@@ -173,10 +181,11 @@ export function dotMarks(dots: readonly Dot[]): Mark[] {
 /** A point's marker looks like a large dot, so pointing at it selects the nearest of its runs. */
 export function dotNear(
   { dots, points }: { readonly dots: readonly Dot[]; readonly points: readonly PlacedPoint[] },
-  spot: Spot,
+  position: ChartPoint,
   reach: number,
 ): Dot | null {
-  const distance = (to: Spot | null): number => (to ? squaredDistance(to, spot) : Infinity);
+  const distance = (to: ChartPoint | null): number =>
+    to ? squaredDistance(to, position) : Infinity;
   const nearest = least(dots, (dot) => distance(dot));
   if (nearest !== undefined && distance(nearest) <= reach * reach) return nearest;
   const point = least(points, ({ marker }) => distance(marker));

@@ -4,15 +4,15 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { textWidth } from '../../language/text-width.ts';
 import { experimentWith } from '../../testing/fixtures/experiment-fields.ts';
-import type { Experiment, Run } from '../experiment.ts';
+import type { Experiment, ExperimentRun } from '../experiment.ts';
 import { readingWords } from './chart-words.ts';
 import { spacingOf } from './columns.ts';
 import { dotNear } from './dots.ts';
 import { experimentChart, type Chart } from './experiment-chart.ts';
 import { experimentSvg } from './experiment-svg.ts';
 import { PAINTS } from './marks.ts';
-import { plottedOf, WHOLE_VIEW, type View } from './plotted.ts';
-import { generousEnds } from './value-axis.ts';
+import { plotDataOf, DEFAULT_CHART_VIEW, type ChartView } from './plot-data.ts';
+import { paddedEnds } from './value-axis.ts';
 
 type Outcome = (seed: number, point: number) => number | null | 'late' | 'failed';
 
@@ -24,9 +24,9 @@ const SHARE = { done: { value: 'now > 0', summary: 'share' } };
 
 const upTo = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
 
-const runsOf = ({ points, seeds }: Experiment, outcome: Outcome): Run[] =>
+const runsOf = ({ points, seeds }: Experiment, outcome: Outcome): ExperimentRun[] =>
   points.flatMap((_, point) =>
-    upTo(seeds).map((seed): Run => {
+    upTo(seeds).map((seed): ExperimentRun => {
       const value = outcome(seed, point);
       if (value === 'failed') return { point, seed, ok: false, reason: 'It failed.' };
       return {
@@ -39,10 +39,10 @@ const runsOf = ({ points, seeds }: Experiment, outcome: Outcome): Run[] =>
     }),
   );
 
-function chartOf(fields: object, outcome: Outcome, view: Partial<View> = {}): Chart {
+function chartOf(fields: object, outcome: Outcome, view: Partial<ChartView> = {}): Chart {
   const experiment = experimentWith(fields);
   return experimentChart(
-    plottedOf(experiment, runsOf(experiment, outcome), { ...WHOLE_VIEW, ...view }),
+    plotDataOf(experiment, runsOf(experiment, outcome), { ...DEFAULT_CHART_VIEW, ...view }),
     DESK,
   );
 }
@@ -105,8 +105,8 @@ test.each(CASES)(
   (_, fields, outcome) => {
     const experiment = experimentWith(fields);
     const runs = runsOf(experiment, outcome);
-    const plotted = plottedOf(experiment, runs, {
-      ...WHOLE_VIEW,
+    const plotted = plotDataOf(experiment, runs, {
+      ...DEFAULT_CHART_VIEW,
       guess: experiment.x.values.map(() => 1),
     });
     for (const size of [DESK, PHONE, { width: 620, height: 280 }]) {
@@ -145,8 +145,8 @@ test('the runs of a share lie above and below its axis', () => {
 test('the axis of the guess stays, unless a run lies beyond it', () => {
   expect(chartOf({}, () => 3, { ends: [0, 70] }).axes.value.ends).toEqual([0, 70]);
   expect(chartOf({}, () => 93, { ends: [0, 70] }).axes.value.ends).toEqual([0, 100]);
-  expect(generousEnds(experimentWith({}).measures[0], [-3, 150, 214])).toEqual([-5, 500]);
-  expect(generousEnds(experimentWith({ measure: LOG }).measures[0], [0, 160, 1100])).toEqual([
+  expect(paddedEnds(experimentWith({}).measures[0], [-3, 150, 214])).toEqual([-5, 500]);
+  expect(paddedEnds(experimentWith({ measure: LOG }).measures[0], [0, 160, 1100])).toEqual([
     50, 5000,
   ]);
 });
@@ -172,10 +172,10 @@ test.each([
 
 test('too many runs are thinned, which keeps the extremes and a rare failure', () => {
   const experiment = experimentWith({ vary: { $n: [1] }, seeds: 3000 });
-  const plotted = plottedOf(
+  const plotted = plotDataOf(
     experiment,
     runsOf(experiment, (seed) => (seed === 77 ? 'failed' : seed)),
-    WHOLE_VIEW,
+    DEFAULT_CHART_VIEW,
   );
   const seeds = experimentChart(plotted, DESK).dots.map(({ run }) => run.seed);
   expect(seeds).toHaveLength(1201);

@@ -4,10 +4,10 @@ import { axesOf, axisMarks, type Axes } from './axes.ts';
 import { bandMarks, guessMarks, seriesLines, theoryLines, theoryMarkers } from './curves.ts';
 import { dotMarks, dotsOf, type Dot } from './dots.ts';
 import { guessLabel, isContinuous, labelsBeside, legendOf, resultLabels } from './labels.ts';
-import { seriesMarker } from './looks.ts';
-import type { Drawing, Mark, Size } from './marks.ts';
-import { placePoints, type PlacedPoint } from './places.ts';
-import type { Plotted } from './plotted.ts';
+import { seriesMarker } from './series-styles.ts';
+import type { Drawing, ChartMark, ChartSize } from './marks.ts';
+import { placePoints, type PlacedPoint } from './place-points.ts';
+import type { PlotData } from './plot-data.ts';
 
 export interface Chart extends Drawing {
   readonly axes: Axes;
@@ -15,7 +15,7 @@ export interface Chart extends Drawing {
   readonly dots: readonly Dot[];
 }
 
-function labelMarks(plotted: Plotted, points: readonly PlacedPoint[], axes: Axes): Mark[] {
+function labelMarks(plotted: PlotData, points: readonly PlacedPoint[], axes: Axes): ChartMark[] {
   const labels = resultLabels(plotted);
   if (plotted.guess !== null) labels.push(guessLabel(plotted));
   if (axes.hasLegend) return legendOf(labels, axes.width).marks;
@@ -26,7 +26,7 @@ function labelMarks(plotted: Plotted, points: readonly PlacedPoint[], axes: Axes
   return labelsBeside(wanted, axes.right, axes.base);
 }
 
-export function experimentChart(plotted: Plotted, size: Size): Chart {
+export function experimentChart(plotted: PlotData, size: ChartSize): Chart {
   const axes = axesOf(plotted, size);
   const points = placePoints(plotted, axes);
   const dots = dotsOf(plotted, points, axes);

@@ -1,10 +1,10 @@
 // Writes an experiment's chart as an SVG file.
 
 import { t } from '../../language/translate.ts';
-import type { Experiment, Run } from '../experiment.ts';
+import type { Experiment, ExperimentRun } from '../experiment.ts';
 import { readingWords, seriesName } from './chart-words.ts';
 import { experimentChart } from './experiment-chart.ts';
-import { plottedOf, WHOLE_VIEW, type View } from './plotted.ts';
+import { plotDataOf, DEFAULT_CHART_VIEW, type ChartView } from './plot-data.ts';
 import { svgText } from './svg-text.ts';
 
 const SIZE = { width: 944, height: 600 };
@@ -12,10 +12,10 @@ const SIZE = { width: 944, height: 600 };
 /** A file has no series selector, so by default it shows all series together. */
 export function experimentSvg(
   experiment: Experiment,
-  runs: readonly Run[],
-  view: View = WHOLE_VIEW,
+  runs: readonly ExperimentRun[],
+  view: ChartView = DEFAULT_CHART_VIEW,
 ): string {
-  const plotted = plottedOf(experiment, runs, view);
+  const plotted = plotDataOf(experiment, runs, view);
   const name = plotted.measure.label;
   const title =
     experiment.series === null || view.series === null

@@ -7,15 +7,28 @@ import { t } from '../../language/translate.ts';
 import type { Theory } from '../experiment.ts';
 import { seriesName } from './chart-words.ts';
 import { spacingOf } from './columns.ts';
-import { GUESS_LINE, seriesLook, seriesMarker, theoryLine, theoryMarker } from './looks.ts';
-import { lineMark, type Look, type Mark, type Paint, type Size, type Spot } from './marks.ts';
-import type { Plotted, PlottedPoint } from './plotted.ts';
+import {
+  GUESS_LINE,
+  seriesStyle,
+  seriesMarker,
+  theoryLine,
+  theoryMarker,
+} from './series-styles.ts';
+import {
+  lineMark,
+  type ChartMarkStyle,
+  type ChartMark,
+  type Paint,
+  type ChartSize,
+  type ChartPoint,
+} from './marks.ts';
+import type { PlotData, PlottedPoint } from './plot-data.ts';
 
-export interface Label {
+export interface ChartLabel {
   readonly name: string;
   readonly note: string;
   readonly paint: Paint;
-  readonly swatch: (at: Spot) => Mark;
+  readonly swatch: (at: ChartPoint) => ChartMark;
   /** Returns the value that the label's line has at a point, if it has one. */
   readonly valueAt: (point: PlottedPoint) => number | null | undefined;
 }
@@ -29,19 +42,19 @@ const LINE = 18;
 const GAP = 8;
 
 /** A line between two columns would imply values between them, which named categories do not have. */
-export const isContinuous = ({ experiment: { x } }: Plotted): boolean =>
+export const isContinuous = ({ experiment: { x } }: PlotData): boolean =>
   x.values.length > 1 && spacingOf(x) !== 'named';
 
-export const isLine = (plotted: Plotted, { kind }: Theory): boolean =>
+export const isLine = (plotted: PlotData, { kind }: Theory): boolean =>
   kind === 'formula' && isContinuous(plotted);
 
-const lineSwatch = ({ x, y }: Spot, look: Look): Mark =>
+const lineSwatch = ({ x, y }: ChartPoint, look: ChartMarkStyle): ChartMark =>
   lineMark({ x: x - 7, y }, { x: x + 7, y }, look);
 
 function seriesWords(
-  { experiment, measure, series }: Plotted,
+  { experiment, measure, series }: PlotData,
   index: number,
-): Pick<Label, 'name' | 'note'> {
+): Pick<ChartLabel, 'name' | 'note'> {
   if (experiment.series !== null && series.length > 1)
     return { name: seriesName(experiment.series, index), note: '' };
   return measure.summary === 'share'
@@ -49,7 +62,7 @@ function seriesWords(
     : { name: t('Median'), note: t('80% of runs are in the band') };
 }
 
-export const guessLabel = ({ guess }: Plotted): Label => ({
+export const guessLabel = ({ guess }: PlotData): ChartLabel => ({
   name: t('Your guess'),
   note: '',
   paint: 'ink',
@@ -57,14 +70,14 @@ export const guessLabel = ({ guess }: Plotted): Label => ({
   valueAt: ({ column }) => guess?.[column],
 });
 
-export function resultLabels(plotted: Plotted): Label[] {
-  const series = plotted.series.map((index): Label => ({
+export function resultLabels(plotted: PlotData): ChartLabel[] {
+  const series = plotted.series.map((index): ChartLabel => ({
     ...seriesWords(plotted, index),
-    paint: seriesLook(index).text,
+    paint: seriesStyle(index).text,
     swatch: (at) => seriesMarker(index, at),
     valueAt: (point) => (point.series === index ? point.summary.estimate?.value : null),
   }));
-  const theories = plotted.theories.map((theory, i): Label => ({
+  const theories = plotted.theories.map((theory, i): ChartLabel => ({
     name: theory.name,
     note: '',
     paint: 'ink',
@@ -83,15 +96,15 @@ function linesOf(text: string): string[] {
     .map((line) => clippedTo(line, SIZE, room + 1, true));
 }
 
-const heightOf = ({ name, note }: Label): number =>
+const heightOf = ({ name, note }: ChartLabel): number =>
   (linesOf(name).length + linesOf(note).length) * LINE + GAP;
 
-export const fitBeside = (labels: readonly Label[], { width, height }: Size): boolean =>
+export const fitBeside = (labels: readonly ChartLabel[], { width, height }: ChartSize): boolean =>
   width >= CHART_WIDTH_MIN && sum(labels, heightOf) <= height;
 
-function labelMarks(label: Label, { x, y }: Spot): Mark[] {
+function labelMarks(label: ChartLabel, { x, y }: ChartPoint): ChartMark[] {
   const names = linesOf(label.name);
-  const lines = [...names, ...linesOf(label.note)].map((text, i): Mark => {
+  const lines = [...names, ...linesOf(label.note)].map((text, i): ChartMark => {
     const isBold = i < names.length;
     return {
       kind: 'text',
@@ -108,10 +121,10 @@ function labelMarks(label: Label, { x, y }: Spot): Mark[] {
 
 /** Each label gets as close to its wanted `y` as the others and the `bottom` allow. */
 export function labelsBeside(
-  wanted: readonly { readonly label: Label; readonly y: number }[],
+  wanted: readonly { readonly label: ChartLabel; readonly y: number }[],
   left: number,
   bottom: number,
-): Mark[] {
+): ChartMark[] {
   const sorted = wanted.toSorted((a, b) => a.y - b.y);
   let free = LINE / 2;
   return sorted.flatMap(({ label, y }, i) => {
@@ -124,12 +137,12 @@ export function labelsBeside(
 
 /** The labels flow in rows along the top. */
 export function legendOf(
-  labels: readonly Label[],
+  labels: readonly ChartLabel[],
   width: number,
-): { marks: Mark[]; height: number } {
+): { marks: ChartMark[]; height: number } {
   let x = 0;
   let y = LINE / 2;
-  const marks = labels.flatMap(({ name, note, paint, swatch }): Mark[] => {
+  const marks = labels.flatMap(({ name, note, paint, swatch }): ChartMark[] => {
     const words = note === '' ? name : t('{name} ({note})', { name, note });
     const text = clippedTo(words, LEGEND_SIZE, width - SWATCH);
     const needed = SWATCH + textWidth(text, LEGEND_SIZE);

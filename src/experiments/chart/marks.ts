@@ -27,17 +27,17 @@ export const PAINTS = {
 
 export type Paint = keyof typeof PAINTS;
 
-export interface Size {
+export interface ChartSize {
   readonly width: number;
   readonly height: number;
 }
 
-export interface Spot {
+export interface ChartPoint {
   readonly x: number;
   readonly y: number;
 }
 
-export interface Look {
+export interface ChartMarkStyle {
   readonly fill?: Paint;
   readonly stroke?: Paint;
   readonly strokeWidth?: number;
@@ -46,7 +46,7 @@ export interface Look {
 }
 
 /** `y` is the vertical middle of the text. */
-export interface TextMark extends Spot {
+export interface TextMark extends ChartPoint {
   readonly kind: 'text';
   readonly text: string;
   readonly size: number;
@@ -55,31 +55,31 @@ export interface TextMark extends Spot {
   readonly isBold?: boolean;
 }
 
-export type Mark =
+export type ChartMark =
   | TextMark
   /** With `at`, the path's origin moves there. */
-  | (Look & { readonly kind: 'path'; readonly d: string; readonly at?: Spot })
-  | (Look & Spot & { readonly kind: 'circle'; readonly radius: number })
-  | (Look & Spot & Size & { readonly kind: 'rect'; readonly radius?: number });
+  | (ChartMarkStyle & { readonly kind: 'path'; readonly d: string; readonly at?: ChartPoint })
+  | (ChartMarkStyle & ChartPoint & { readonly kind: 'circle'; readonly radius: number })
+  | (ChartMarkStyle & ChartPoint & ChartSize & { readonly kind: 'rect'; readonly radius?: number });
 
-export interface Drawing extends Size {
+export interface Drawing extends ChartSize {
   /** Later marks cover earlier ones. */
-  readonly marks: readonly Mark[];
+  readonly marks: readonly ChartMark[];
 }
 
 /** A tenth of a pixel is as exact as anyone can see, and keeps files short. */
 export const rounded = (pixels: number): number => Math.round(pixels * 10) / 10;
 
-export const lineMark = (from: Spot, to: Spot, look: Look): Mark => ({
+export const lineMark = (from: ChartPoint, to: ChartPoint, style: ChartMarkStyle): ChartMark => ({
   kind: 'path',
   d: `M${rounded(from.x)},${rounded(from.y)}L${rounded(to.x)},${rounded(to.y)}`,
-  ...look,
+  ...style,
 });
 
 export type Attributes = Readonly<Record<string, string | number | undefined>>;
 
 /** Returns the attributes of a mark's SVG element, by their DOM names. The mark's kind is the element's name. */
-export function attributesOf(mark: Mark, colorOf: (paint: Paint) => string): Attributes {
+export function attributesOf(mark: ChartMark, colorOf: (paint: Paint) => string): Attributes {
   if (mark.kind === 'text')
     return {
       x: rounded(mark.x),
@@ -100,7 +100,7 @@ export function attributesOf(mark: Mark, colorOf: (paint: Paint) => string): Att
   };
 }
 
-function geometryOf(mark: Exclude<Mark, TextMark>): Attributes {
+function geometryOf(mark: Exclude<ChartMark, TextMark>): Attributes {
   switch (mark.kind) {
     case 'path':
       return {
@@ -125,7 +125,12 @@ function geometryOf(mark: Exclude<Mark, TextMark>): Attributes {
 export const PILL_HEIGHT = 30;
 
 /** Bold, light text on a dark pill whose middle is at `x`, `y`. */
-export function pillMarks(text: string, size: number, { x, y }: Spot, width: number): Mark[] {
+export function pillMarks(
+  text: string,
+  size: number,
+  { x, y }: ChartPoint,
+  width: number,
+): ChartMark[] {
   const radius = PILL_HEIGHT / 2;
   return [
     {

@@ -3,7 +3,7 @@
 
 import { clippedTo, wrapped } from '../../language/text-width.ts';
 import { languageNow } from '../../language/translate.ts';
-import { attributesOf, PAINTS, type Drawing, type Mark } from './marks.ts';
+import { attributesOf, PAINTS, type Drawing, type ChartMark } from './marks.ts';
 
 export interface Heading {
   readonly title: string;
@@ -26,7 +26,7 @@ const escaped = (text: string): string =>
 
 const hyphenated = (name: string): string => name.replaceAll(/[A-Z]/g, '-$&').toLowerCase();
 
-function elementText(mark: Mark): string {
+function elementText(mark: ChartMark): string {
   const attributes = Object.entries(attributesOf(mark, (paint) => PAINTS[paint]))
     .filter(([, value]) => value !== undefined)
     .map(([name, value]) => `${hyphenated(name)}="${escaped(String(value))}"`)
@@ -36,9 +36,9 @@ function elementText(mark: Mark): string {
     : `<${mark.kind} ${attributes}/>`;
 }
 
-function headingMarks({ title, about }: Heading, width: number): Mark[] {
+function headingMarks({ title, about }: Heading, width: number): ChartMark[] {
   const text = clippedTo(title, TITLE_SIZE, width, true);
-  const lines = wrapped(about, ABOUT_SIZE, width).map((line, i): Mark => {
+  const lines = wrapped(about, ABOUT_SIZE, width).map((line, i): ChartMark => {
     const y = MARGIN + (i + 2) * LINE;
     return { kind: 'text', x: MARGIN, y, text: line, size: ABOUT_SIZE, fill: 'muted' };
   });

@@ -3,10 +3,10 @@
 import { extent, range, scaleLinear, scaleLog } from 'd3';
 import type { Measure } from '../experiment.ts';
 
-export type Ends = readonly [number, number];
+export type AxisEnds = readonly [number, number];
 
-export interface Span {
-  readonly ends: Ends;
+export interface AxisSpan {
+  readonly ends: AxisEnds;
   readonly isLog: boolean;
   /** A logarithmic axis has no place for zero, so it gets a line of its own below the axis. */
   readonly hasZeroLine: boolean;
@@ -14,7 +14,7 @@ export interface Span {
   readonly isWhole: boolean;
 }
 
-export interface ValueAxis extends Span {
+export interface ValueAxis extends AxisSpan {
   readonly ticks: readonly number[];
   readonly y: (value: number) => number;
   readonly valueAt: (y: number) => number;
@@ -45,11 +45,11 @@ const fitsLog = ({ scale, summary }: Measure, values: readonly number[]): boolea
   values.every((value) => value >= 0);
 
 /** Returns the ends that are known without a run, if there are any. */
-export const givenEnds = (measure: Measure): Ends | null =>
+export const givenEnds = (measure: Measure): AxisEnds | null =>
   measure.range ?? (measure.percent ? [0, 1] : null);
 
 /** Returns round ends far enough from a few sample values not to give those away. */
-export function generousEnds(measure: Measure, sample: readonly number[]): Ends {
+export function paddedEnds(measure: Measure, sample: readonly number[]): AxisEnds {
   if (fitsLog(measure, sample)) {
     const [low = 1, high = 1] = extent(sample.filter((value) => value > 0));
     return [roundDown(low / 3), roundUp(high * 3)];
@@ -60,7 +60,11 @@ export function generousEnds(measure: Measure, sample: readonly number[]): Ends 
 }
 
 /** The axis keeps its `fixed` ends, and grows only where a value lies beyond them. */
-export function spanOf(measure: Measure, values: readonly number[], fixed: Ends | null): Span {
+export function axisSpanOf(
+  measure: Measure,
+  values: readonly number[],
+  fixed: AxisEnds | null,
+): AxisSpan {
   const all = [...values, ...(fixed ?? [])];
   const isLog = fitsLog(measure, all) && fixed?.[0] !== 0;
   const [low = 0, high = 0] = extent(isLog ? all.filter((value) => value > 0) : all);
@@ -73,10 +77,10 @@ export function spanOf(measure: Measure, values: readonly number[], fixed: Ends 
   };
 }
 
-const logEnds = (low: number, high: number): Ends =>
+const logEnds = (low: number, high: number): AxisEnds =>
   low === high ? [roundDown(low / 2), roundUp(high * 2)] : [roundDown(low), roundUp(high)];
 
-function linearEnds(low: number, high: number): Ends {
+function linearEnds(low: number, high: number): AxisEnds {
   if (low === 0 && high === 0) return [0, 1];
   const [from = low, to = high] = scaleLinear()
     .domain([Math.min(0, low), Math.max(0, high)])
@@ -85,7 +89,7 @@ function linearEnds(low: number, high: number): Ends {
   return [from, to];
 }
 
-function logTicks([low, high]: Ends, most: number): number[] {
+function logTicks([low, high]: AxisEnds, most: number): number[] {
   const within = (digits: number[]): number[] =>
     ladder(low, high, digits).filter((step) => step >= low && step <= high);
   const fine = within([1, 2, 5]);
@@ -96,7 +100,7 @@ function logTicks([low, high]: Ends, most: number): number[] {
 }
 
 /** Fewer ticks are better than ticks that miss the axis's end. */
-function linearTicks({ ends, isWhole }: Span, fitting: number): number[] {
+function linearTicks({ ends, isWhole }: AxisSpan, fitting: number): number[] {
   const ticksFor = (count: number): number[] =>
     scaleLinear()
       .domain(ends)
@@ -110,7 +114,7 @@ function linearTicks({ ends, isWhole }: Span, fitting: number): number[] {
   );
 }
 
-export function valueAxis(span: Span, top: number, bottom: number): ValueAxis {
+export function valueAxis(span: AxisSpan, top: number, bottom: number): ValueAxis {
   const { ends, isLog, hasZeroLine } = span;
   const floor = hasZeroLine ? bottom - ZERO_GAP : bottom;
   const scale = (isLog ? scaleLog() : scaleLinear()).domain(ends).range([floor, top]).clamp(true);

@@ -1,9 +1,9 @@
 // Answers “When was it decided?” from the measured odds. The answer describes the sampled runs and claims no certainty.
 
 import { must } from '../../base/assert.ts';
-import { paragraph, rich, t, type Part } from '../../language/translate.ts';
+import { paragraph, rich, t, type TextPart } from '../../language/translate.ts';
 import { duration, nameIn, nodeName } from '../../projections/state/format.ts';
-import { actorName, type Actor } from '../../projections/topics/wording/voice.ts';
+import { actorName, type Actor } from '../../projections/topics/wording/perspective.ts';
 import { drawLabel, drawSentence, timeWords } from './draw-words.ts';
 import {
   biggestStep,
@@ -12,14 +12,14 @@ import {
   samplesOf,
   settledPoint,
   type Odds,
-  type Step,
+  type OddsStep,
 } from './odds.ts';
 import { oddsWords, outcomeWords } from './outcome-words.ts';
 import { firstToAsk, latenessOf, timeoutsAt, type Timeout } from './rivals.ts';
-import type { Survey } from './work/survey.ts';
+import type { RunScan } from './work/scan-run.ts';
 
 export type OddsVerdict =
-  | { readonly kind: 'step'; readonly step: Step }
+  | { readonly kind: 'step'; readonly step: OddsStep }
   /**
    * With `gradual`, no single random draw clearly changed the odds. With `no-chance` and `earlier`, every rerun ended
    * like the original run. `earlier` adds that the search did not go back to the run's beginning, so chance may have
@@ -27,24 +27,24 @@ export type OddsVerdict =
    */
   | { readonly kind: 'no-chance' | 'earlier' | 'gradual' };
 
-export function verdictOf(odds: Odds): OddsVerdict {
+export function oddsVerdictOf(odds: Odds): OddsVerdict {
   const step = biggestStep(odds);
   if (step !== null) return { kind: 'step', step };
   if (settledPoint(odds) !== odds.points[0]) return { kind: 'gradual' };
   return { kind: odds.survey.question.first.records === 0 ? 'no-chance' : 'earlier' };
 }
 
-export interface Answer {
+export interface OddsAnswer {
   readonly headline: string;
-  readonly paragraphs: readonly (readonly Part[])[];
+  readonly paragraphs: readonly (readonly TextPart[])[];
 }
 
-const plain = (text: string): Part[] => (text === '' ? [] : [{ text, tone: 'plain' }]);
+const plain = (text: string): TextPart[] => (text === '' ? [] : [{ text, tone: 'plain' }]);
 
-const nounOf = ({ survey }: Odds): string => outcomeWords(survey.question.outcome).noun;
+const nounOf = ({ survey: scan }: Odds): string => outcomeWords(scan.question.outcome).noun;
 
-function stepHeadline({ survey }: Odds, step: Step, actor: Actor): string {
-  const { happened, question, shownAt, end } = survey;
+function stepHeadline({ survey: scan }: Odds, step: OddsStep, actor: Actor): string {
+  const { happened, question, shownAt, end } = scan;
   const at = timeWords(step.at);
   if (!happened) return t('It did not happen. The odds fell at {at}.', { at });
   const kill = question.recording.commands.findLast(
@@ -55,7 +55,7 @@ function stepHeadline({ survey }: Odds, step: Step, actor: Actor): string {
     return t('The odds jumped {time} before {actor} killed {node}.', {
       time: duration(kill.at - step.at),
       actor: actorName(actor),
-      node: nameIn(survey, kill.command.node),
+      node: nameIn(scan, kill.command.node),
     });
   return shownAt !== null && shownAt > step.at
     ? t('The odds jumped {time} before it happened.', { time: duration(shownAt - step.at) })
@@ -66,15 +66,15 @@ function stepHeadline({ survey }: Odds, step: Step, actor: Actor): string {
  * Returns a sentence that gives context for the random draw that changed the odds. It mentions the other draws of the
  * same instant or, if there are none, the election timeout that a competing store drew.
  */
-function besideWords(survey: Survey, step: Step): string | null {
+function besideWords(scan: RunScan, step: OddsStep): string | null {
   const [, second, ...more] = step.draws;
-  const [, rival] = timeoutsAt(survey, step);
+  const [, rival] = timeoutsAt(scan, step);
   if (second !== undefined)
     return t(
       '{count, plural, one {Another draw of that instant may matter too} other {# other draws of that instant may matter too, such as this one}}: {label}.',
       {
         count: more.length + 1,
-        label: drawLabel(survey, second),
+        label: drawLabel(scan, second),
       },
     );
   return rival === undefined
@@ -82,20 +82,20 @@ function besideWords(survey: Survey, step: Step): string | null {
     : t('{store} had drawn {ticks}.', { store: nodeName(rival.node), ticks: rival.ticks });
 }
 
-function raceWords(survey: Survey, step: Step): string | null {
-  const lateness = latenessOf(survey, step);
+function raceWords(scan: RunScan, step: OddsStep): string | null {
+  const lateness = latenessOf(scan, step);
   if (lateness !== null)
     return t('The receiver began to ask for votes {time} before the message arrived.', {
       time: duration(lateness),
     });
-  const [own, rival] = timeoutsAt(survey, step);
+  const [own, rival] = timeoutsAt(scan, step);
   if (own === undefined) return null;
   return paragraph([
     t('A store keeps its timeout until the next election.'),
-    survey.question.outcome.kind === 'split-vote'
+    scan.question.outcome.kind === 'split-vote'
       ? t('If several run out at almost the same time, the vote can split.')
       : t('The store whose timeout runs out first usually wins it.'),
-    askingWords(own, rival, firstToAsk(survey, step)),
+    askingWords(own, rival, firstToAsk(scan, step)),
   ]);
 }
 
@@ -133,23 +133,23 @@ function settledWords(odds: Odds): string | null {
   );
 }
 
-function stepAnswer(odds: Odds, step: Step, actor: Actor): Answer {
-  const { survey } = odds;
+function stepAnswer(odds: Odds, step: OddsStep, actor: Actor): OddsAnswer {
+  const { survey: scan } = odds;
   const change = rich(
     '{draws} The odds of {outcome} {happened, select, true {rose} other {fell}} from <strong>{before}</strong> to <strong>{after}</strong>.',
     {
-      draws: paragraph([drawSentence(survey, step), besideWords(survey, step)]),
+      draws: paragraph([drawSentence(scan, step), besideWords(scan, step)]),
       outcome: nounOf(odds),
-      happened: survey.happened,
+      happened: scan.happened,
       before: oddsWords(oddsOf(step.before)),
       after: oddsWords(oddsOf(step.after)),
     },
   );
-  const rest = plain(paragraph([raceWords(survey, step), settledWords(odds)]));
+  const rest = plain(paragraph([raceWords(scan, step), settledWords(odds)]));
   return { headline: stepHeadline(odds, step, actor), paragraphs: [change, rest] };
 }
 
-function gradualAnswer(odds: Odds): Answer {
+function gradualAnswer(odds: Odds): OddsAnswer {
   const first = must(odds.points[0], 'a point');
   return {
     headline: odds.survey.happened
@@ -165,8 +165,8 @@ function gradualAnswer(odds: Odds): Answer {
   };
 }
 
-const unanimousWords = ({ survey, runs }: Odds): Part[] =>
-  survey.happened
+const unanimousWords = ({ survey: scan, runs }: Odds): TextPart[] =>
+  scan.happened
     ? rich(
         'From every moment that Loom tried, it happened in <strong>{runs, plural, one {the one run} other {all # runs}}</strong>.',
         { runs },
@@ -176,7 +176,7 @@ const unanimousWords = ({ survey, runs }: Odds): Part[] =>
         { runs },
       );
 
-function noChanceAnswer(odds: Odds): Answer {
+function noChanceAnswer(odds: Odds): OddsAnswer {
   const { happened, question } = odds.survey;
   const cause =
     question.recording.commands.length > 0
@@ -192,7 +192,7 @@ function noChanceAnswer(odds: Odds): Answer {
   };
 }
 
-const earlierAnswer = (odds: Odds): Answer => ({
+const earlierAnswer = (odds: Odds): OddsAnswer => ({
   headline: t('Chance played no part after {at}.', {
     at: timeWords(odds.survey.question.first.at),
   }),
@@ -204,8 +204,8 @@ const earlierAnswer = (odds: Odds): Answer => ({
   ],
 });
 
-export function answerOf(odds: Odds, actor: Actor = 'you'): Answer {
-  const verdict = verdictOf(odds);
+export function oddsAnswerOf(odds: Odds, actor: Actor = 'you'): OddsAnswer {
+  const verdict = oddsVerdictOf(odds);
   switch (verdict.kind) {
     case 'step':
       return stepAnswer(odds, verdict.step, actor);

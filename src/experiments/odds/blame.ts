@@ -3,7 +3,7 @@
 // similar value for the draw that matters also end like the original run.
 
 import { must } from '../../base/assert.ts';
-import { oddsOf, type Step } from './odds.ts';
+import { oddsOf, type OddsStep } from './odds.ts';
 import { drawnValue, type Draw } from './work/draws.ts';
 
 /** A draw stands out if it moves the odds by this many standard errors. */
@@ -25,7 +25,7 @@ const BY_RANGE: readonly Draw['kind'][] = [
   'cut',
 ];
 
-type Change = Pick<Step, 'before' | 'after'>;
+type Change = Pick<OddsStep, 'before' | 'after'>;
 
 /** Returns how far the odds move toward `after` among the continuations whose result is near the run's, or on one side of it, in standard errors. */
 function influenceOf(
@@ -57,7 +57,7 @@ export function responsibleDraws(
   draws: readonly Draw[],
   redrawn: readonly (readonly (number | null)[])[],
   change: Change,
-): Step['draws'] {
+): OddsStep['draws'] {
   const ranked = draws
     .map((draw, column) => {
       const values = redrawn.map((row) => row[column] ?? null);

@@ -5,15 +5,15 @@ import { traitsOf } from '../../projections/topics/network/message-kind.ts';
 import { messageLabel } from '../../projections/topics/network/message-label.ts';
 import { clock, duration, nameIn } from '../../projections/state/format.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import type { Message } from '../../tikv/node/message.ts';
-import type { Step } from './odds.ts';
+import type { NodeMessage } from '../../tikv/node/message.ts';
+import type { OddsStep } from './odds.ts';
 import { latenessOf } from './rivals.ts';
 import type { Draw } from './work/draws.ts';
-import type { Survey } from './work/survey.ts';
+import type { RunScan } from './work/scan-run.ts';
 
 export const timeWords = (at: Micros): string => t('{time}\u00a0s', { time: clock(at) });
 
-function messageNoun(message: Message): string {
+function messageNoun(message: NodeMessage): string {
   switch (traitsOf(message).kind) {
     case 'heartbeat':
       return t('heartbeat');
@@ -28,14 +28,14 @@ function messageNoun(message: Message): string {
   }
 }
 
-export function drawLabel(survey: Survey, draw: Draw): string {
-  const node = nameIn(survey, draw.node);
+export function drawLabel(scan: RunScan, draw: Draw): string {
+  const node = nameIn(scan, draw.node);
   switch (draw.kind) {
     case 'timeout':
       return t('{node} draws a timeout of {ticks} ticks', { node, ticks: draw.ticks });
     case 'message': {
       const message = messageNoun(draw.message);
-      const to = nameIn(survey, draw.to);
+      const to = nameIn(scan, draw.to);
       return draw.delay === null
         ? t('{node}’s {message} to {to} is lost', { node, message, to })
         : t('{node}’s {message} to {to} takes {delay}', {
@@ -64,17 +64,17 @@ export function drawLabel(survey: Survey, draw: Draw): string {
   }
 }
 
-export function stepLabel(survey: Survey, step: Step): string {
+export function stepLabel(scan: RunScan, step: OddsStep): string {
   const [draw, ...others] = step.draws;
-  const lateness = latenessOf(survey, step);
+  const lateness = latenessOf(scan, step);
   const label =
     draw.kind === 'message' && lateness !== null
       ? t('{node}’s {message} is {time} too slow', {
-          node: nameIn(survey, draw.node),
+          node: nameIn(scan, draw.node),
           message: messageNoun(draw.message),
           time: duration(lateness),
         })
-      : drawLabel(survey, draw);
+      : drawLabel(scan, draw);
   return others.length === 0
     ? label
     : t('{label}, and {count, plural, one {# more draw} other {# more draws}}', {
@@ -83,9 +83,9 @@ export function stepLabel(survey: Survey, step: Step): string {
       });
 }
 
-export function drawSentence(survey: Survey, step: Step): string {
+export function drawSentence(scan: RunScan, step: OddsStep): string {
   const [draw] = step.draws;
-  const node = nameIn(survey, draw.node);
+  const node = nameIn(scan, draw.node);
   const at = timeWords(step.at);
   switch (draw.kind) {
     case 'timeout':
@@ -96,7 +96,7 @@ export function drawSentence(survey: Survey, step: Step): string {
       });
     case 'message': {
       const message = messageNoun(draw.message);
-      const to = nameIn(survey, draw.to);
+      const to = nameIn(scan, draw.to);
       return draw.delay === null
         ? t('At {at}, the link lost {node}’s {message} to {to}.', { at, node, message, to })
         : t('At {at}, {node} sent its {message}, which would reach {to} in {delay}.', {
@@ -114,6 +114,6 @@ export function drawSentence(survey: Survey, step: Step): string {
         time: duration(draw.time),
       });
     default:
-      return t('The draw came at {at}: {label}.', { at, label: drawLabel(survey, draw) });
+      return t('The draw came at {at}: {label}.', { at, label: drawLabel(scan, draw) });
   }
 }

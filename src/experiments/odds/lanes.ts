@@ -4,17 +4,17 @@ import { traitsOf } from '../../projections/topics/network/message-kind.ts';
 import { nodeRank, parseNodeId, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { biggestStep, type Odds } from './odds.ts';
 import type { Draw } from './work/draws.ts';
-import type { Role, RoleChange } from './work/roles.ts';
+import type { TimelineRole, RoleChange } from './work/roles.ts';
 
-export interface Stretch {
-  readonly role: Exclude<Role, 'resumed'>;
+export interface RoleInterval {
+  readonly role: Exclude<TimelineRole, 'resumed'>;
   readonly from: Micros;
   to: Micros;
 }
 
-export interface Lane {
+export interface RoleLane {
   readonly store: NodeId;
-  readonly stretches: readonly Stretch[];
+  readonly stretches: readonly RoleInterval[];
 }
 
 export function regionOfDraw(draw: Draw | undefined): RegionId | null {
@@ -29,8 +29,8 @@ export function regionShown(odds: Odds): RegionId | null {
   return regionOfDraw(biggestStep(odds)?.draws[0]) ?? oldest;
 }
 
-function stretchesOf(changes: readonly RoleChange[]): Stretch[] {
-  const stretches: Stretch[] = [];
+function intervalsOf(changes: readonly RoleChange[]): RoleInterval[] {
+  const stretches: RoleInterval[] = [];
   for (const change of changes) {
     const role = change.role === 'resumed' ? (stretches.at(-2)?.role ?? 'none') : change.role;
     const last = stretches.at(-1);
@@ -41,7 +41,7 @@ function stretchesOf(changes: readonly RoleChange[]): Stretch[] {
   return stretches;
 }
 
-export function lanesOf(odds: Odds): Lane[] {
+export function lanesOf(odds: Odds): RoleLane[] {
   const shown = regionShown(odds);
   const changes = odds.survey.roles.filter(({ region }) => region === null || region === shown);
   const nodes = new Set(changes.filter(({ region }) => region === shown).map(({ node }) => node));
@@ -50,6 +50,6 @@ export function lanesOf(odds: Odds): Lane[] {
     .toSorted((a, b) => nodeRank(a) - nodeRank(b))
     .map((store) => ({
       store,
-      stretches: stretchesOf(changes.filter(({ node }) => node === store)),
+      stretches: intervalsOf(changes.filter(({ node }) => node === store)),
     }));
 }

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { doJob, ThreadPool } from '../../base/thread-pool.ts';
-import type { InMemory } from '../../lab/in-memory.ts';
-import { Lab } from '../../lab/lab.ts';
+import type { InMemory } from '../../lab/in-memory/in-memory.ts';
+import { ClusterLab } from '../../lab/lab.ts';
 import { readRecording } from '../../lab/recording/recording-format.ts';
 import { textOfParts } from '../../projections/topics/wording/line.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
@@ -10,46 +10,49 @@ import type { Recording } from '../../sim/recording.ts';
 import { replay } from '../../sim/replay.ts';
 import { played, S1_LEADS, SPLIT_VOTE } from '../../testing/fixtures/odds-runs.ts';
 import { runAll } from '../../testing/harness/drivers/lab-of.ts';
-import { firstVisit } from '../../testing/harness/drivers/visitor.ts';
+import { firstVisit } from '../../testing/harness/drivers/new-user.ts';
 import { JOBS, THIS_THREAD, type Jobs } from '../jobs.ts';
-import { answerOf, methodWords, verdictOf } from './answer.ts';
+import { oddsAnswerOf, methodWords, oddsVerdictOf } from './answer.ts';
 import { oddsSvg } from './chart/odds-chart.ts';
 import { stepLabel } from './draw-words.ts';
-import { biggestStep, oddsCsv, oddsOf, otherWay, type Odds } from './odds.ts';
+import { biggestStep, oddsCsv, oddsOf, oppositeRun, type Odds } from './odds.ts';
 import { gridOf, runsProblem, usualRuns } from './plan.ts';
 import { searchOdds } from './search.ts';
 import { outcomeBehind } from './why-outcome.ts';
 import { continueRuns, recordContinuation } from './work/continuations.ts';
-import { surveyRun, type Survey } from './work/survey.ts';
+import { scanRun, type RunScan } from './work/scan-run.ts';
 import { isWholeMatrix } from '../../testing/harness/whole-matrix.ts';
 
 const LONG = { timeout: 300_000 };
 
-const recordingOf = (run: Lab | Recording): Recording =>
-  run instanceof Lab ? run.conductor.recording() : run;
+const recordingOf = (run: ClusterLab | Recording): Recording =>
+  run instanceof ClusterLab ? run.conductor.recording() : run;
 
-async function surveyed(run: Lab | Recording, outcome: string | null): Promise<Survey> {
-  const found = await surveyRun({ recording: recordingOf(run), outcome });
+async function surveyed(run: ClusterLab | Recording, outcome: string | null): Promise<RunScan> {
+  const found = await scanRun({ recording: recordingOf(run), outcome });
   if (!found.ok) throw new Error(found.reason);
   return found.survey;
 }
 
-const measured = async (run: Lab | Recording, outcome: string, runs: number): Promise<Odds> =>
-  searchOdds(await surveyed(run, outcome), { threads: THIS_THREAD, runs });
+const measured = async (
+  run: ClusterLab | Recording,
+  outcome: string,
+  runs: number,
+): Promise<Odds> => searchOdds(await surveyed(run, outcome), { threads: THIS_THREAD, runs });
 
 const spaced = (text: string): string => text.replaceAll('\u00a0', ' ');
 
 function said(odds: Odds): string {
-  const { headline, paragraphs } = answerOf(odds);
+  const { headline, paragraphs } = oddsAnswerOf(odds);
   return spaced([headline, ...paragraphs.map(textOfParts), methodWords(odds)].join(' '));
 }
 
 /** Replays the run with the opposite outcome from its text, and checks its hash. */
-async function otherRun(odds: Odds): Promise<Lab> {
-  const read = readRecording(await recordContinuation(must(otherWay(odds), 'another way')));
+async function otherRun(odds: Odds): Promise<ClusterLab> {
+  const read = readRecording(await recordContinuation(must(oppositeRun(odds), 'another way')));
   if (!read.ok) throw new Error(read.reason);
   const { base } = read.recording;
-  const lab = new Lab({ loom: 'test', build: '' });
+  const lab = new ClusterLab({ loom: 'test', build: '' });
   if (base !== undefined) lab.begin(base);
   const hosts = memoryHosts({ images: base ?? [] });
   lab.attach(await replay(read.recording, { hosts, onRecords: (records) => lab.take(records) }));
@@ -57,7 +60,7 @@ async function otherRun(odds: Odds): Promise<Lab> {
   return lab;
 }
 
-function holds(lab: Lab, condition: string): boolean {
+function holds(lab: ClusterLab, condition: string): boolean {
   const found = lab.evaluate(condition);
   if (!found.ok) throw new Error(found.reason);
   return found.value === true;
@@ -67,7 +70,7 @@ async function firstRunWith(
   condition: string,
   lines: readonly string[],
   options: InMemory,
-): Promise<Lab> {
+): Promise<ClusterLab> {
   for (let seed = 1; seed <= 50; seed++) {
     const lab = await played(lines, { ...options, seed });
     if (holds(lab, condition)) return lab;
@@ -197,7 +200,7 @@ describe('the answer stays honest', LONG, () => {
     const lab = await played([...WARM, 'kill s2', 'kill s3', 'put a 1', 'wait until op(2).ended']);
     const failed = await measured(lab, 'failed-op', 5);
     expect(said(failed)).toMatch(/^Chance played no part.*all 5 runs.*What if/);
-    expect(otherWay(failed)).toBeNull();
+    expect(oppositeRun(failed)).toBeNull();
     expect(said(await measured(lab, 'failed-op:1', 5))).toMatch(/^It did not happen in any run/);
   });
 
@@ -249,7 +252,7 @@ describe('the answer stays honest', LONG, () => {
       expect(usualRuns(survey)).toBe(50);
       expect(runsProblem(10_000, survey)).toMatch(/not 10,000/);
       const odds = await searchOdds(survey, { threads: THIS_THREAD, runs: 1 });
-      expect(verdictOf(odds).kind).toBe('earlier');
+      expect(oddsVerdictOf(odds).kind).toBe('earlier');
       expect(said(odds)).toContain('the search began at');
       expect(usualRuns(await surveyed(lab, 'elected:r1:6'))).toBe(400);
     });

@@ -3,58 +3,58 @@
 import { must } from '../../base/assert.ts';
 import { csvRow } from '../../lab/files/csv-row.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import type { Continuation, Continued } from './work/continuations.ts';
+import type { Continuation, ContinuationResult } from './work/continuations.ts';
 import type { Draw } from './work/draws.ts';
-import type { Survey } from './work/survey.ts';
-import type { Moment } from './work/trace.ts';
+import type { RunScan } from './work/scan-run.ts';
+import type { DrawPoint } from './work/trace.ts';
 
 /** The continuations (reruns) from the scanned moment with this `index`. `hits` of them had the outcome. */
-export interface Sample {
+export interface OddsSample {
   readonly index: number;
   readonly hits: number;
-  readonly continued: readonly Continued[];
+  readonly continued: readonly ContinuationResult[];
 }
 
 /** The odds change only at a draw, so a sample holds until the next moment, and several points may share it. */
-export interface Point extends Sample {
+export interface OddsPoint extends OddsSample {
   readonly at: Micros;
 }
 
 /** A jump in the odds, caused by one input. */
-export interface Step {
+export interface OddsStep {
   readonly at: Micros;
-  readonly before: Sample;
-  readonly after: Sample;
+  readonly before: OddsSample;
+  readonly after: OddsSample;
   /** The input's draws that may be responsible, the likeliest first. */
   readonly draws: readonly [Draw, ...Draw[]];
 }
 
 export interface Odds {
-  readonly survey: Survey;
+  readonly survey: RunScan;
   /** Each moment was continued this many times. */
   readonly runs: number;
-  readonly points: readonly Point[];
-  readonly steps: readonly Step[];
+  readonly points: readonly OddsPoint[];
+  readonly steps: readonly OddsStep[];
 }
 
 /** A smaller change of the odds does not count as a jump. */
 export const STEP_MIN = 0.125;
 
-export const momentOf = ({ moments }: Survey, index: number): Moment =>
+export const momentOf = ({ moments }: RunScan, index: number): DrawPoint =>
   must(moments[index], 'a moment of the run');
 
-export const oddsOf = ({ hits, continued }: Sample): number => hits / continued.length;
+export const oddsOf = ({ hits, continued }: OddsSample): number => hits / continued.length;
 
 /** The share of continuations that end as the run itself did. */
-export const agreement = ({ happened }: Survey, sample: Sample): number =>
+export const agreement = ({ happened }: RunScan, sample: OddsSample): number =>
   happened ? oddsOf(sample) : 1 - oddsOf(sample);
 
-export const samplesOf = ({ points }: Odds): Sample[] =>
+export const samplesOf = ({ points }: Odds): OddsSample[] =>
   points.filter((point, i) => point.index !== points[i - 1]?.index);
 
 /** The step that moved the odds most toward the run's actual result. */
-export function biggestStep({ survey, steps }: Odds): Step | null {
-  const gain = ({ before, after }: Step): number =>
+export function biggestStep({ survey, steps }: Odds): OddsStep | null {
+  const gain = ({ before, after }: OddsStep): number =>
     agreement(survey, after) - agreement(survey, before);
   return (
     steps.filter((step) => gain(step) >= STEP_MIN).toSorted((a, b) => gain(b) - gain(a))[0] ?? null
@@ -62,17 +62,17 @@ export function biggestStep({ survey, steps }: Odds): Step | null {
 }
 
 /** From this point on, every continuation ended as the run did. */
-export const settledPoint = ({ survey, points }: Odds): Point | null =>
+export const settledPoint = ({ survey, points }: Odds): OddsPoint | null =>
   points[points.findLastIndex((point) => agreement(survey, point) < 1) + 1] ?? null;
 
 /** Picks a continuation that ended differently. It diverges from the run at the biggest step, or else as late as possible. */
-export function otherWay(odds: Odds): Continuation | null {
-  const isOther = ({ holds }: Continued): boolean => holds === !odds.survey.happened;
+export function oppositeRun(odds: Odds): Continuation | null {
+  const isOther = ({ holds }: ContinuationResult): boolean => holds === !odds.survey.happened;
   const samples = [...odds.points, biggestStep(odds)?.before];
   const sample = samples.findLast((each) => each?.continued.some(isOther));
   if (sample === undefined) return null;
-  const whole = sample.continued.findIndex((each) => isOther(each) && !each.hasSkipped);
-  const run = whole >= 0 ? whole : sample.continued.findIndex(isOther);
+  const unskipped = sample.continued.findIndex((each) => isOther(each) && !each.hasSkipped);
+  const run = unskipped >= 0 ? unskipped : sample.continued.findIndex(isOther);
   return { question: odds.survey.question, moment: momentOf(odds.survey, sample.index), run };
 }
 

@@ -3,7 +3,7 @@
 import { t } from '../../language/translate.ts';
 import { requestWords } from '../../projections/topics/clients/request-words.ts';
 import { nodeName } from '../../projections/state/format.ts';
-import type { Outcome } from './work/outcome.ts';
+import type { RunOutcome } from './work/outcome.ts';
 
 export interface OutcomeWords {
   /** A phrase that completes “the odds of”. */
@@ -15,7 +15,7 @@ export interface OutcomeWords {
   readonly watchWithout: string;
 }
 
-export function outcomeWords(outcome: Outcome): OutcomeWords {
+export function outcomeWords(outcome: RunOutcome): OutcomeWords {
   switch (outcome.kind) {
     case 'split-vote':
       return {
@@ -59,7 +59,7 @@ export function outcomeWords(outcome: Outcome): OutcomeWords {
   }
 }
 
-export const oddsHeading = (outcome: Outcome): { title: string; about: string } => ({
+export const oddsHeading = (outcome: RunOutcome): { title: string; about: string } => ({
   title: t('Odds of {outcome}', {
     outcome: outcome.kind === 'condition' ? outcome.text : outcomeWords(outcome).noun,
   }),

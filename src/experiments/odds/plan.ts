@@ -5,7 +5,7 @@ import { countWhile } from '../../base/sorted.ts';
 import { t } from '../../language/translate.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { momentOf } from './odds.ts';
-import type { Survey } from './work/survey.ts';
+import type { RunScan } from './work/scan-run.ts';
 
 export const USUAL_RUNS = 400;
 const FEWEST_RUNS = 50;
@@ -22,7 +22,7 @@ export interface GridTime {
 }
 
 /** The times are 250 ms apart, or a multiple of that in a long run. */
-export function gridOf({ question, moments, end }: Survey): GridTime[] {
+export function gridOf({ question, moments, end }: RunScan): GridTime[] {
   const from = question.first.at;
   const spacing = SPACING * Math.max(1, Math.ceil((end.at - from) / SPACING / INTERVALS_MAX));
   const grid = [{ at: from, index: 0 }];
@@ -31,25 +31,25 @@ export function gridOf({ question, moments, end }: Survey): GridTime[] {
   return [...grid, { at: end.at, index: moments.length - 1 }];
 }
 
-const workFrom = (survey: Survey, index: number): number =>
-  WORK.start + Math.max(0, survey.end.records - momentOf(survey, index).records);
+const workFrom = (scan: RunScan, index: number): number =>
+  WORK.start + Math.max(0, scan.end.records - momentOf(scan, index).records);
 
-const workPerRun = (survey: Survey): number =>
-  gridOf(survey).reduce((sum, { index }) => sum + workFrom(survey, index), 0);
+const workPerRun = (scan: RunScan): number =>
+  gridOf(scan).reduce((sum, { index }) => sum + workFrom(scan, index), 0);
 
-export const runsPerJob = (survey: Survey, index: number): number =>
-  Math.ceil(WORK.job / workFrom(survey, index));
+export const runsPerJob = (scan: RunScan, index: number): number =>
+  Math.ceil(WORK.job / workFrom(scan, index));
 
 /** By default, a long run gets fewer continuations. */
-export function usualRuns(survey: Survey): number {
+export function usualRuns(scan: RunScan): number {
   let runs = USUAL_RUNS;
-  while (runs > FEWEST_RUNS && runs * workPerRun(survey) > WORK.usual) runs /= 2;
+  while (runs > FEWEST_RUNS && runs * workPerRun(scan) > WORK.usual) runs /= 2;
   return runs;
 }
 
 /** Without a scan of the run, only the fixed upper limit is checked. */
-export function runsProblem(runs: number, survey?: Survey): string | null {
-  const affordable = survey === undefined ? Infinity : Math.floor(WORK.max / workPerRun(survey));
+export function runsProblem(runs: number, scan?: RunScan): string | null {
+  const affordable = scan === undefined ? Infinity : Math.floor(WORK.max / workPerRun(scan));
   const most = Math.min(CONTINUATIONS_MAX, affordable);
   if (Number.isInteger(runs) && runs >= 1 && runs <= most) return null;
   return t(

@@ -3,10 +3,10 @@
 
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { regionOfDraw } from './lanes.ts';
-import type { Step } from './odds.ts';
+import type { OddsStep } from './odds.ts';
 import type { Draw } from './work/draws.ts';
 import type { RoleChange } from './work/roles.ts';
-import type { Survey } from './work/survey.ts';
+import type { RunScan } from './work/scan-run.ts';
 
 export interface Timeout {
   readonly node: NodeId;
@@ -16,13 +16,13 @@ export interface Timeout {
   readonly askedAt: Micros | null;
 }
 
-const changesOf = ({ roles }: Survey, store: NodeId, draw: Draw): RoleChange[] =>
+const changesOf = ({ roles }: RunScan, store: NodeId, draw: Draw): RoleChange[] =>
   roles.filter(
     ({ node, region }) => node === store && (region === null || region === regionOfDraw(draw)),
   );
 
 const isSetByHand = (
-  { question }: Survey,
+  { question }: RunScan,
   drawn: Pick<Timeout, 'node' | 'at'>,
   until: Micros,
 ): boolean =>
@@ -35,23 +35,23 @@ const isSetByHand = (
   );
 
 /** Returns the step's own timeout, and then those that it races with, the nearest first. */
-function raceAt(survey: Survey, step: Step): Timeout[] {
+function raceAt(scan: RunScan, step: OddsStep): Timeout[] {
   const [own] = step.draws;
   if (own.kind !== 'timeout') return [];
   const newest = new Map<NodeId, Omit<Timeout, 'askedAt'>>();
-  for (const { at, draws } of survey.moments.slice(0, step.after.index + 1))
+  for (const { at, draws } of scan.moments.slice(0, step.after.index + 1))
     for (const draw of draws)
       if (draw.kind === 'timeout' && draw.region === own.region)
         newest.set(draw.node, { node: draw.node, ticks: draw.ticks, at });
   const racing = [...newest.values()].flatMap((timeout): Timeout[] => {
-    const changes = changesOf(survey, timeout.node, own);
+    const changes = changesOf(scan, timeout.node, own);
     const now = changes.findLast(({ at }) => at <= step.at);
     const next = changes.find(({ at }) => at > step.at);
     const askedAt = next?.role === 'asking' ? next.at : null;
     const isOut = now?.role === 'leader' || now?.role === 'down' || next?.role === 'leader';
     // A store that is about to follow the same election will race with a new timeout.
     const isStale = next?.role === 'follower' && next.at - step.at < step.at - timeout.at;
-    const isReplaced = isStale || isSetByHand(survey, timeout, next?.at ?? Infinity);
+    const isReplaced = isStale || isSetByHand(scan, timeout, next?.at ?? Infinity);
     return timeout.node !== own.node && (isOut || isReplaced) ? [] : [{ ...timeout, askedAt }];
   });
   const distance = ({ node, ticks }: Timeout): number =>
@@ -60,19 +60,19 @@ function raceAt(survey: Survey, step: Step): Timeout[] {
 }
 
 /** Returns the step's own timeout and the nearest one of another store, if they exist. */
-export const timeoutsAt = (survey: Survey, step: Step): Timeout[] =>
-  raceAt(survey, step).slice(0, 2);
+export const timeoutsAt = (scan: RunScan, step: OddsStep): Timeout[] =>
+  raceAt(scan, step).slice(0, 2);
 
 /** Returns the timeout of the race that ran out first, if one did. */
-export const firstToAsk = (survey: Survey, step: Step): Timeout | undefined =>
-  raceAt(survey, step)
+export const firstToAsk = (scan: RunScan, step: OddsStep): Timeout | undefined =>
+  raceAt(scan, step)
     .filter(({ askedAt }) => askedAt !== null)
     .toSorted((a, b) => Number(a.askedAt) - Number(b.askedAt))[0];
 
 /** If the receiver began to ask for votes while the step's message was in flight, returns how late the message was. */
-export function latenessOf(survey: Survey, { at, draws: [draw] }: Step): Micros | null {
+export function latenessOf(scan: RunScan, { at, draws: [draw] }: OddsStep): Micros | null {
   if (draw.kind !== 'message' || draw.delay === null || draw.message.type !== 'raft') return null;
-  const changes = changesOf(survey, draw.to, draw);
+  const changes = changesOf(scan, draw.to, draw);
   const now = changes.findLast((change) => change.at <= at);
   const next = changes.find((change) => change.at > at);
   if (now?.role !== 'follower' || next?.role !== 'asking') return null;

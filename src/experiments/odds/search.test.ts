@@ -4,12 +4,12 @@ import { expect, test } from 'vitest';
 import { thisThread } from '../../base/thread-pool.ts';
 import { textOfParts } from '../../projections/topics/wording/line.ts';
 import { JOBS, type Jobs } from '../jobs.ts';
-import { answerOf, verdictOf } from './answer.ts';
-import { oddsCsv, otherWay, samplesOf } from './odds.ts';
+import { oddsAnswerOf, oddsVerdictOf } from './answer.ts';
+import { oddsCsv, oppositeRun, samplesOf } from './odds.ts';
 import { gridOf, runsProblem, usualRuns } from './plan.ts';
 import { searchOdds } from './search.ts';
 import type { Draw } from './work/draws.ts';
-import type { Survey } from './work/survey.ts';
+import type { RunScan } from './work/scan-run.ts';
 
 const draws: Draw[] = [
   { kind: 'backoff', node: 'c1', time: 900 },
@@ -23,7 +23,7 @@ const survey = {
   end: { at: 200_000, records: 4 },
   moments,
   settings: {},
-} as unknown as Survey;
+} as unknown as RunScan;
 
 /** The first continuations have the outcome, and they also have the fastest disks. */
 function search(runs: number, before: number, after: number, happened = true) {
@@ -49,7 +49,7 @@ test.each<[string, [runs: number, before: number, after: number], number[], stri
   ['runs that all agree leave nothing to chance', [50, 50, 50], [0, 4], 'no-chance'],
 ])('%s', async (_, counts, sampled, kind) => {
   const odds = await search(...counts);
-  expect([samplesOf(odds).map(({ index }) => index), verdictOf(odds).kind]).toEqual([
+  expect([samplesOf(odds).map(({ index }) => index), oddsVerdictOf(odds).kind]).toEqual([
     sampled,
     kind,
   ]);
@@ -59,20 +59,20 @@ test('a jump has its time, the draw that predicts it, and a whole run that goes 
   const odds = await search(100, 25, 100);
   expect(odds.steps).toMatchObject([{ at: 150_000, draws: [{ kind: 'disk' }] }]);
   expect(oddsCsv(odds)).toContain('\n0.149999,100,0.25\n0.15,100,1\n');
-  expect(otherWay(odds)).toMatchObject({ moment: { at: 100_000 }, run: 26 });
+  expect(oppositeRun(odds)).toMatchObject({ moment: { at: 100_000 }, run: 26 });
 });
 
 test.each([
   [true, 100, /40\sms before it happened/, /rose from 25% to 100%.*From 0\.150?\ss on/],
   [false, 0, /did not happen.*0\.15/, /fell from 25% to 0%.*all 100 runs/],
 ])('the answer follows the run, where happened is %s', async (happened, after, title, text) => {
-  const { headline, paragraphs } = answerOf(await search(100, 25, after, happened));
+  const { headline, paragraphs } = oddsAnswerOf(await search(100, 25, after, happened));
   expect(headline).toMatch(title);
   expect(textOfParts(paragraphs.flat())).toMatch(text);
 });
 
 test('a long run gets wider intervals and fewer continuations', () => {
-  const long = (at: number): Survey => ({ ...survey, end: { at, records: 20_000 } });
+  const long = (at: number): RunScan => ({ ...survey, end: { at, records: 20_000 } });
   expect([12e6, 12e6 + 1].map((at) => gridOf(long(at))[1]?.at)).toEqual([250_000, 500_000]);
   expect([survey, long(12e6)].map(usualRuns)).toEqual([400, 50]);
   expect([0, 1, 1.5, 10_000, 10_001].filter((runs) => !runsProblem(runs))).toEqual([1, 10_000]);

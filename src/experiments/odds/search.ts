@@ -9,18 +9,18 @@ import {
   oddsOf,
   STEP_MIN,
   type Odds,
-  type Point,
-  type Sample,
-  type Step,
+  type OddsPoint,
+  type OddsSample,
+  type OddsStep,
 } from './odds.ts';
 import { gridOf, runsPerJob } from './plan.ts';
-import type { Batch } from './work/continuations.ts';
-import type { Survey } from './work/survey.ts';
+import type { OddsBatch } from './work/continuations.ts';
+import type { RunScan } from './work/scan-run.ts';
 
 /** Small samples differ by chance. A change must be this many standard errors to be bisected, or to count as a step. */
 const ERRORS = { halve: 2, step: 3 };
 
-export interface SearchProgress {
+export interface OddsProgress {
   /** The points so far. Steps come only with the result. */
   readonly odds: Odds;
   /** Both count continuations. `planned` grows as intervals are halved. */
@@ -28,22 +28,22 @@ export interface SearchProgress {
   readonly planned: number;
 }
 
-export interface SearchOptions {
+export interface OddsSearchOptions {
   readonly threads: Threads;
   readonly runs: number;
   /** An earlier search of the same run, whose continuations are reused. */
   readonly earlier?: Odds | null;
-  readonly onProgress?: (progress: SearchProgress) => void;
+  readonly onProgress?: (progress: OddsProgress) => void;
 }
 
 class Search {
-  readonly #survey: Survey;
-  readonly #options: SearchOptions;
-  readonly #samples = new Map<number, Sample>();
+  readonly #survey: RunScan;
+  readonly #options: OddsSearchOptions;
+  readonly #samples = new Map<number, OddsSample>();
   #done = 0;
   #planned = 0;
 
-  constructor(survey: Survey, options: SearchOptions) {
+  constructor(survey: RunScan, options: OddsSearchOptions) {
     this.#survey = survey;
     this.#options = options;
   }
@@ -56,18 +56,18 @@ class Search {
     return this.#odds(await this.#stepsAmong(samples));
   }
 
-  #batches(index: number, from: number): Batch[] {
+  #batches(index: number, from: number): OddsBatch[] {
     const { question } = this.#survey;
     const moment = momentOf(this.#survey, index);
     const size = runsPerJob(this.#survey, index);
     const all = Array.from({ length: this.#options.runs }, (_, run) => run);
-    const batches: Batch[] = [];
+    const batches: OddsBatch[] = [];
     for (let run = from; run < all.length; run += size)
       batches.push({ question, moment, runs: all.slice(run, run + size) });
     return batches;
   }
 
-  async #sample(index: number): Promise<Sample> {
+  async #sample(index: number): Promise<OddsSample> {
     const { threads, runs, earlier } = this.#options;
     const known =
       earlier?.points.find((point) => point.index === index)?.continued.slice(0, runs) ?? [];
@@ -84,7 +84,7 @@ class Search {
   }
 
   /** Some draw must settle the outcome, so a change that does needs less evidence, and may be small. */
-  #differ(before: Sample, after: Sample, errors: number): boolean {
+  #differ(before: OddsSample, after: OddsSample, errors: number): boolean {
     const { runs } = this.#options;
     const change = Math.abs(after.hits - before.hits) / runs;
     const mean = (oddsOf(before) + oddsOf(after)) / 2;
@@ -93,12 +93,12 @@ class Search {
     return change >= STEP_MIN && change > errors * error;
   }
 
-  async #stepsAmong(samples: readonly Sample[]): Promise<Step[]> {
+  async #stepsAmong(samples: readonly OddsSample[]): Promise<OddsStep[]> {
     const searches = samples.map((after, i) => this.#stepsBetween(samples[i - 1] ?? after, after));
     return (await Promise.all(searches)).flat();
   }
 
-  async #stepsBetween(before: Sample, after: Sample): Promise<Step[]> {
+  async #stepsBetween(before: OddsSample, after: OddsSample): Promise<OddsStep[]> {
     if (after.index === before.index + 1)
       return this.#differ(before, after, ERRORS.step) ? [await this.#step(before, after)] : [];
     if (!this.#differ(before, after, ERRORS.halve)) return [];
@@ -106,7 +106,7 @@ class Search {
     return this.#stepsAmong([before, middle, after]);
   }
 
-  async #step(before: Sample, after: Sample): Promise<Step> {
+  async #step(before: OddsSample, after: OddsSample): Promise<OddsStep> {
     const next = momentOf(this.#survey, after.index);
     const batches = next.draws.length > 1 ? this.#batches(before.index, 0) : [];
     const working = batches.map((batch) =>
@@ -122,9 +122,9 @@ class Search {
   }
 
   /** A step has a point on each side, a microsecond apart, so that any plot of the points shows it as vertical. */
-  #odds(steps: readonly Step[]): Odds {
+  #odds(steps: readonly OddsStep[]): Odds {
     const grid = gridOf(this.#survey);
-    const pointsOf = (sample: Sample): Point[] => {
+    const pointsOf = (sample: OddsSample): OddsPoint[] => {
       const drawnAt = momentOf(this.#survey, sample.index).at;
       const times = grid.filter(({ index }) => index === sample.index).map(({ at }) => at);
       if (times.length === 0 || this.#samples.has(sample.index - 1)) times.unshift(drawnAt);
@@ -139,5 +139,5 @@ class Search {
   }
 }
 
-export const searchOdds = (survey: Survey, options: SearchOptions): Promise<Odds> =>
+export const searchOdds = (survey: RunScan, options: OddsSearchOptions): Promise<Odds> =>
   new Search(survey, options).run();

@@ -3,7 +3,7 @@
 
 import { must } from '../../base/assert.ts';
 import { fieldOf, type FieldPath } from '../../lab/syntax/field-path.ts';
-import { ownedText, type Text } from '../../language/authored.ts';
+import { ownedText, type LocalizedText } from '../../language/authored.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { readYaml } from '../../scenes/yaml-text.ts';
 import { readExperiment, textsOfExperiment } from '../experiment-file.ts';
@@ -20,7 +20,7 @@ import { settingValue } from '../point-cluster.ts';
 import { knobsOf, readValues, variedName, type Knob } from './knobs.ts';
 import { fixedRowsOf, knobOf, namesUsed, setupOf, type KnobRow, type Setup } from './setup.ts';
 
-export type Applied =
+export type SetupResult =
   | { readonly ok: true; readonly experiment: Experiment }
   /** `field` is the top field of the file that the problem is in, such as `script`. */
   | { readonly ok: false; readonly field: string; readonly reason: string };
@@ -33,7 +33,7 @@ interface Choice {
 const isSame = (one: unknown, other: unknown): boolean =>
   JSON.stringify(one) === JSON.stringify(other);
 
-export function applySetup(original: Experiment, setup: Setup): Applied {
+export function applySetup(original: Experiment, setup: Setup): SetupResult {
   try {
     const read = readExperiment(fileOf(original, setup));
     return read.ok ? read : refusalAt(read.path ?? [], read.problem ?? read.reason);
@@ -43,7 +43,7 @@ export function applySetup(original: Experiment, setup: Setup): Applied {
   }
 }
 
-function refusalAt([field = '', step, part = '']: FieldPath, problem: string): Applied {
+function refusalAt([field = '', step, part = '']: FieldPath, problem: string): SetupResult {
   const isInStep = field === 'script' && typeof step === 'number';
   const reason = isInStep
     ? t('Step {number}, {part}: {problem}', { number: step + 1, part, problem })
@@ -79,8 +79,8 @@ function fileOf(original: Experiment, setup: Setup): Experiment['file'] {
       varied.map((choice) => [variedName(choice.knob), axisOf(original, choice)]),
     ),
     seeds,
-    script: withHeldNames(readSteps(setup.steps), fixed),
-    measure: withHeldNames(measureOf(original, setup), fixed),
+    script: inlineFixed(readSteps(setup.steps), fixed),
+    measure: inlineFixed(measureOf(original, setup), fixed),
     ...(theory !== undefined && { theory }),
   };
 }
@@ -143,7 +143,7 @@ function clusterOf(
   // The constants are rows of the form, so only the placeholders are copied from the original.
   const placeholders = (fields: Readonly<Record<string, unknown>>): Record<string, unknown> =>
     Object.fromEntries(
-      Object.entries(withHeldNames(fields, fixed)).flatMap(([id, value]) =>
+      Object.entries(inlineFixed(fields, fixed)).flatMap(([id, value]) =>
         typeof value === 'string' ? [[id, constantOr(value)]] : [],
       ),
     );
@@ -155,7 +155,7 @@ function clusterOf(
   for (const { knob, values } of fixed) set(knob, values[0]);
   for (const { knob } of varied) set(knob, `{{${variedName(knob)}}}`);
   const lists = Object.entries({ mutations, accounts }).filter(([, list]) => list.length > 0);
-  return { ...sizes, config, ...withHeldNames(Object.fromEntries(lists), fixed) };
+  return { ...sizes, config, ...inlineFixed(Object.fromEntries(lists), fixed) };
 }
 
 /** A placeholder with no name left in it becomes its value, so that the next form shows it as a row. */
@@ -165,7 +165,7 @@ function constantOr(placeholder: string): VariedValue {
 }
 
 /** Writes the value of each name that is no longer varied into the expressions that use it. */
-function withHeldNames<Data>(data: Data, fixed: readonly Choice[]): Data {
+function inlineFixed<Data>(data: Data, fixed: readonly Choice[]): Data {
   const literal = (name: string): string => {
     const held = fixed.find(({ knob }) => knob.id === name)?.values[0];
     return held === undefined ? name : JSON.stringify(held);
@@ -185,7 +185,7 @@ function readSteps(text: string): unknown {
 }
 
 /** The form shows only one language, so this restores the translations of any text that was not edited. */
-const asWritten = (original: Experiment, words: string): Text =>
+const asWritten = (original: Experiment, words: string): LocalizedText =>
   textsOfExperiment(original).find(
     (text) => ownedText('experiment', original.id, text) === words,
   ) ?? words;
@@ -219,6 +219,6 @@ function measureOf(original: Experiment, { measure }: Setup): object {
       .map(([field, words]) => [field, asWritten(original, words)]),
   );
   // The original's range is left out, because the new results may lie elsewhere.
-  const look = known && { summary: known.summary, scale: known.scale, percent: known.percent };
-  return { [name]: { value, ...given, ...look } };
+  const display = known && { summary: known.summary, scale: known.scale, percent: known.percent };
+  return { [name]: { value, ...given, ...display } };
 }

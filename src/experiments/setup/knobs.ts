@@ -6,7 +6,7 @@ import { durationOf } from '../../lab/syntax/read-duration.ts';
 import { t } from '../../language/translate.ts';
 import { settingDescription } from '../../projections/topics/cluster/setting-words.ts';
 import { SETTINGS, type Setting, type SettingName } from '../../tikv/config.ts';
-import { variedIn, type Experiment, type Varied, type VariedValue } from '../experiment.ts';
+import { variedIn, type Experiment, type VariedParam, type VariedValue } from '../experiment.ts';
 import { unitOf } from '../value-words.ts';
 
 export interface Knob {
@@ -50,7 +50,7 @@ function defaultFor(name: string, { cluster }: Experiment): VariedValue | undefi
 }
 
 function nameKnob(
-  { name, label, unit, values }: Pick<Varied, 'name' | 'label' | 'unit' | 'values'>,
+  { name, label, unit, values }: Pick<VariedParam, 'name' | 'label' | 'unit' | 'values'>,
   byDefault: VariedValue | undefined,
 ): Knob {
   const usual = byDefault ?? values[Math.floor((values.length - 1) / 2)] ?? 0;

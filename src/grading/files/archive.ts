@@ -5,9 +5,9 @@ import { unzipSync, type UnzipFileInfo } from 'fflate';
 import { t } from '../../language/translate.ts';
 import { ARCHIVE_FILES_MAX, FILE_BYTES_MAX } from '../../lab/recording/limits.ts';
 import { decodeAs } from '../../lab/files/decode.ts';
-import { unread, type Reading } from './unread.ts';
+import { readFailure, type SubmissionRead } from './read-failure.ts';
 
-export interface Packed {
+export interface ArchiveFile {
   /** A folder's path ends with `/`. */
   readonly path: string;
   /** The contents, or null if the file cannot be unpacked. */
@@ -15,12 +15,15 @@ export interface Packed {
 }
 
 /** The bytes and files that an archive, including nested archives, may still unpack to. */
-export interface Room {
+export interface UnzipBudget {
   bytes: number;
   files: number;
 }
 
-export const fullRoom = (): Room => ({ bytes: FILE_BYTES_MAX, files: ARCHIVE_FILES_MAX });
+export const newUnzipBudget = (): UnzipBudget => ({
+  bytes: FILE_BYTES_MAX,
+  files: ARCHIVE_FILES_MAX,
+});
 
 export const isZip = ([p, k, kind]: Uint8Array): boolean =>
   p === 0x50 && k === 0x4b && (kind === 3 || kind === 5);
@@ -28,21 +31,21 @@ export const isZip = ([p, k, kind]: Uint8Array): boolean =>
 /** Deducts the archive's size and file count from `budget`. */
 export function readZip(
   zip: Uint8Array,
-  room: Room,
-): Reading<{ readonly files: readonly Packed[] }> {
+  budget: UnzipBudget,
+): SubmissionRead<{ readonly files: readonly ArchiveFile[] }> {
   const listed: UnzipFileInfo[] = [];
   const filter = (file: UnzipFileInfo) => {
-    if (listed.push(file) > room.files) throw new RangeError();
+    if (listed.push(file) > budget.files) throw new RangeError();
     return false;
   };
   try {
     unzipSync(zip, { filter });
   } catch {
-    if (listed.length <= room.files)
-      return unread('damaged', () =>
+    if (listed.length <= budget.files)
+      return readFailure('damaged', () =>
         t('This archive is damaged or incomplete. Download it again.'),
       );
-    return unread('nothing', () =>
+    return readFailure('nothing', () =>
       t(
         'This archive has more than {most, number} files, the most that Loom unpacks. Unpack it yourself, and add the folder.',
         { most: ARCHIVE_FILES_MAX },
@@ -50,25 +53,25 @@ export function readZip(
     );
   }
   const bytes = listed.reduce((sum, file) => sum + Math.max(file.size, file.originalSize), 0);
-  if (bytes > room.bytes)
-    return unread('nothing', () =>
+  if (bytes > budget.bytes)
+    return readFailure('nothing', () =>
       t(
         'This archive unpacks to more than {most} MiB, the most that Loom unpacks. Unpack it yourself, and add the folder.',
         { most: FILE_BYTES_MAX / 2 ** 20 },
       ),
     );
-  room.bytes -= bytes;
-  room.files -= listed.length;
+  budget.bytes -= bytes;
+  budget.files -= listed.length;
   // In a password-protected archive, the first file's header has its lowest flag bit set.
   return ((zip[6] ?? 0) & 1) === 1
-    ? unread('nothing', () =>
+    ? readFailure('nothing', () =>
         t('This archive has a password. Unpack it yourself, and add the folder.'),
       )
     : { ok: true, files: unpacked(zip, listed, 0) };
 }
 
 /** Bisects the list until each damaged file is isolated and no part contains a duplicate name. */
-function unpacked(zip: Uint8Array, files: readonly UnzipFileInfo[], from: number): Packed[] {
+function unpacked(zip: Uint8Array, files: readonly UnzipFileInfo[], from: number): ArchiveFile[] {
   try {
     if (new Set(files.map(({ name }) => name)).size === files.length) {
       let at = -1;

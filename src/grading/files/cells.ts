@@ -3,21 +3,21 @@
 
 import { withoutNotes } from './headings.ts';
 import { nameWords } from './people.ts';
-import type { Row } from './table.ts';
+import type { SheetRow } from './table.ts';
 
 export const EMAIL = /^[^\s@]+@[^\s@]+$/;
 
 /** These scripts write the family name first, and no space after it. */
 export const EAST_ASIAN = /^[\p{sc=Han}\p{sc=Hangul}\p{sc=Hiragana}]+$/u;
 
-export const isWholeName = (cell: string): boolean =>
+export const isFullName = (cell: string): boolean =>
   /[\s,]/.test(cell) || (cell.length > 1 && EAST_ASIAN.test(withoutNotes(cell)));
 
-export const filledCells = (rows: readonly Row[], column: number): string[] =>
+export const filledCells = (rows: readonly SheetRow[], column: number): string[] =>
   rows.flatMap(({ cells }) => cells[column] || []);
 
 /** Collects the nonempty cells of all columns in one pass, because a few very long rows may be mixed with many short ones. */
-export function filledColumns(rows: readonly Row[]): string[][] {
+export function filledColumns(rows: readonly SheetRow[]): string[][] {
   const columns: string[][] = [];
   for (const { cells } of rows)
     for (const [at, cell] of cells.entries()) {
@@ -41,7 +41,7 @@ const ANSWERS = new Set(
 );
 
 /** Whether the cells say Yes and No, or the like. A few such words prove nothing, because some are also names. */
-export const areAnswers = (cells: readonly string[]): boolean =>
+export const areYesOrNo = (cells: readonly string[]): boolean =>
   mostly(
     cells.filter((cell) => /\p{L}/u.test(cell)),
     (cell) => ANSWERS.has(nameWords(cell).join(' ')),

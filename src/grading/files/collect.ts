@@ -3,9 +3,9 @@
 
 import { paragraph, t } from '../../language/translate.ts';
 import { NESTING_MAX, sizeProblem } from '../../lab/recording/limits.ts';
-import { fullRoom, isZip, readZip, type Room } from './archive.ts';
-import { binaryKind, binaryName, decodeText, plainLines } from '../../lab/files/decode.ts';
-import { addressOf, findLinks, type FoundLink } from './links.ts';
+import { newUnzipBudget, isZip, readZip, type UnzipBudget } from './archive.ts';
+import { binaryKind, binaryName, decodeText, normalizeLines } from '../../lab/files/decode.ts';
+import { linkText, findLinks, type FoundLink } from './links.ts';
 import { isMail, messagesOf, readMail } from './mail.ts';
 import {
   documentMarkup,
@@ -16,11 +16,11 @@ import {
   textOfMarkup,
   workbookSheets,
 } from './markup.ts';
-import { headerOf, peopleOf, tableOf } from './columns.ts';
+import { headerOf, peopleOf, peopleTableOf } from './columns.ts';
 import { isHidden, personOfPath, type Person } from './people.ts';
-import type { Location, Part } from './place.ts';
-import { readTable, type Row } from './table.ts';
-import { unread, type Unread } from './unread.ts';
+import type { Location, FilePart } from './location.ts';
+import { readTable, type SheetRow } from './table.ts';
+import { readFailure, type ReadFailure } from './read-failure.ts';
 
 /** `path` has forward slashes. One that ends with a slash is an empty folder. */
 export type Source =
@@ -37,16 +37,16 @@ export type Payload =
   | { readonly kind: 'link'; readonly link: string }
   /** JSON, or a scene as YAML. */
   | { readonly kind: 'file'; readonly text: string }
-  | { readonly kind: 'none'; readonly problem: Unread };
+  | { readonly kind: 'none'; readonly problem: ReadFailure };
 
-export interface Owner extends Person {
+export interface Submitter extends Person {
   /** The source of this identity: a platform's folder or file name, a table row, an email's sender, or a link's `?by=`. */
   readonly saidBy: 'platform' | 'table' | 'mail' | 'link';
 }
 
 interface Origin extends Location {
   /** The submitter, as determined independently of the payload. */
-  readonly owner: Owner | null;
+  readonly owner: Submitter | null;
   /** The file's encoding, if it had to be guessed. */
   readonly guess: string | null;
 }
@@ -55,18 +55,18 @@ export interface Submission extends Origin {
   readonly payload: Payload;
 }
 
-interface Inside extends Origin {
+interface ReadContext extends Origin {
   readonly depth: number;
-  readonly room: Room;
+  readonly room: UnzipBudget;
 }
 
 /** Yields submissions in source order, holding one file or archive in memory at a time. Bad input never throws. */
 export async function* collect(sources: Iterable<Source>): AsyncGenerator<Submission> {
   for (const source of sources) {
-    const top = { path: '', place: [], owner: null, guess: null, depth: 0, room: fullRoom() };
+    const top = { path: '', place: [], owner: null, guess: null, depth: 0, room: newUnzipBudget() };
     const at = entered(top, source.path);
     try {
-      if ('text' in source) yield* ofText(at, plainLines(source.text));
+      if ('text' in source) yield* ofText(at, normalizeLines(source.text));
       else if (sizeProblem(source.size) === null) yield* ofBytes(at, await source.read());
       else yield none(at, 'nothing', () => sizeProblem(source.size) ?? '');
     } catch (error) {
@@ -75,10 +75,10 @@ export async function* collect(sources: Iterable<Source>): AsyncGenerator<Submis
   }
 }
 
-function entered(outer: Inside, name: string): Inside {
+function entered(outer: ReadContext, name: string): ReadContext {
   const path = outer.path === '' ? name : `${outer.path}/${name}`;
   const person = personOfPath(path);
-  const owner: Owner | null = person === null ? outer.owner : { ...person, saidBy: 'platform' };
+  const owner: Submitter | null = person === null ? outer.owner : { ...person, saidBy: 'platform' };
   return { ...outer, path, owner, guess: null, depth: outer.depth + 1 };
 }
 
@@ -90,8 +90,8 @@ const submission = ({ path, place, owner, guess }: Origin, payload: Payload): Su
   payload,
 });
 
-const none = (at: Origin, kind: Unread['kind'], reason: () => string): Submission =>
-  submission(at, { kind: 'none', problem: unread(kind, reason) });
+const none = (at: Origin, kind: ReadFailure['kind'], reason: () => string): Submission =>
+  submission(at, { kind: 'none', problem: readFailure(kind, reason) });
 
 const askAgain = (problem: string): string =>
   paragraph([problem, t('Ask for the link, or for the file that Loom saves.')]);
@@ -109,7 +109,7 @@ const failed = (at: Origin, error: unknown): Submission =>
   );
 
 /** An error in one file must not abort the rest of its archive. */
-async function* ofBytes(at: Inside, bytes: Uint8Array): AsyncGenerator<Submission> {
+async function* ofBytes(at: ReadContext, bytes: Uint8Array): AsyncGenerator<Submission> {
   try {
     yield* byKind(at, bytes);
   } catch (error) {
@@ -117,7 +117,7 @@ async function* ofBytes(at: Inside, bytes: Uint8Array): AsyncGenerator<Submissio
   }
 }
 
-async function* byKind(at: Inside, bytes: Uint8Array): AsyncGenerator<Submission> {
+async function* byKind(at: ReadContext, bytes: Uint8Array): AsyncGenerator<Submission> {
   if (isZip(bytes)) return yield* ofZip(at, bytes);
   const kind = binaryKind(bytes);
   if (kind !== null)
@@ -128,7 +128,7 @@ async function* byKind(at: Inside, bytes: Uint8Array): AsyncGenerator<Submission
   return yield* ofText({ ...at, guess }, text);
 }
 
-async function* ofZip(at: Inside, bytes: Uint8Array): AsyncGenerator<Submission> {
+async function* ofZip(at: ReadContext, bytes: Uint8Array): AsyncGenerator<Submission> {
   if (at.depth > NESTING_MAX) return yield tooDeep(at);
   const read = readZip(bytes, at.room);
   if (!read.ok) return yield none(at, read.kind, read.reason);
@@ -162,7 +162,7 @@ const isJson = (text: string): boolean => /^\s*\{\s*(?:["“]|$)/.test(text);
 const isScene = (text: string): boolean => /^script ?:/im.test(text) && /^format ?:/im.test(text);
 const hasLink = (text: string): boolean => /#[a-z]=\d+\.[\w-]{20}/.test(text);
 
-async function* ofText(at: Inside, text: string): AsyncGenerator<Submission> {
+async function* ofText(at: ReadContext, text: string): AsyncGenerator<Submission> {
   if (text.trim() === '')
     return yield none(at, 'nothing', () =>
       at.path.endsWith('/') ? t('This folder is empty.') : t('This file is empty.'),
@@ -187,7 +187,7 @@ async function* ofText(at: Inside, text: string): AsyncGenerator<Submission> {
 const isList = ({ owner }: Origin, text: string): boolean =>
   owner === null && !/^(?:>|-+ ?Original|From: )/m.test(text);
 
-function* ofMarkup(at: Inside, markup: string, what: Container): Generator<Submission> {
+function* ofMarkup(at: ReadContext, markup: string, what: Container): Generator<Submission> {
   const rows = rowsOfMarkup(markup);
   if (hasColumns(rows)) {
     const beside = findLinks(textBesideRows(markup)).filter(({ fragment }) =>
@@ -208,7 +208,7 @@ function* ofMarkup(at: Inside, markup: string, what: Container): Generator<Submi
 }
 
 /** A sentence has commas too, so a text counts as a table only by its file's name, a header, or tabs in every row. */
-function tableIn({ path }: Origin, text: string): Row[] | null {
+function tableIn({ path }: Origin, text: string): SheetRow[] | null {
   if (/\.[ct]sv$/i.test(path)) return readTable(text);
   const rows = readTable(text);
   const lines = text.split('\n', 100).filter((line) => line.trim() !== '');
@@ -216,17 +216,17 @@ function tableIn({ path }: Origin, text: string): Row[] | null {
   return isTabbed || hasColumns(rows) ? rows : null;
 }
 
-function hasColumns(rows: readonly Row[]): boolean {
+function hasColumns(rows: readonly SheetRow[]): boolean {
   const width = headerOf(rows)?.cells.length ?? 0;
   return width > 1 && rows.filter(({ cells }) => cells.length === width).length > 1;
 }
 
-function* ofTable(at: Inside, rows: readonly Row[]): Generator<Submission> {
-  const people = peopleOf(tableOf(rows));
+function* ofTable(at: ReadContext, rows: readonly SheetRow[]): Generator<Submission> {
+  const people = peopleOf(peopleTableOf(rows));
   if (people.length === 0) yield none(at, 'nothing', () => t('This table has no rows.'));
   for (const { number, cells, person } of people) {
     const isNamed = person.name !== '' || person.email !== '' || person.id !== '';
-    const owner: Owner | null = isNamed ? { ...person, saidBy: 'table' } : null;
+    const owner: Submitter | null = isNamed ? { ...person, saidBy: 'table' } : null;
     const row = { ...within(at, 'row', number), owner: at.owner ?? owner };
     const files = cells.filter((cell) => isJson(cell) && !hasLink(cell));
     const links = cells.flatMap((cell) => findLinks(isMarkup(cell) ? textOfMarkup(cell) : cell));
@@ -235,7 +235,7 @@ function* ofTable(at: Inside, rows: readonly Row[]): Generator<Submission> {
   }
 }
 
-const within = (at: Inside, unit: Part['unit'], number: number): Inside => ({
+const within = (at: ReadContext, unit: FilePart['unit'], number: number): ReadContext => ({
   ...at,
   place: [...at.place, { unit, number }],
 });
@@ -254,7 +254,7 @@ const NO_LINK = {
 type Container = keyof typeof NO_LINK;
 
 function* ofLinks(
-  at: Inside,
+  at: ReadContext,
   found: readonly FoundLink[],
   what: Container,
   keepsEqual: boolean,
@@ -265,14 +265,14 @@ function* ofLinks(
   const all = found
     .filter(({ isEcho }) => !isEcho)
     .filter((link) => !hasRun || isHandIn(link) || (isAssignment(link) && !hasHandIn))
-    .map(addressOf);
+    .map(linkText);
   const links = keepsEqual ? all : [...new Set(all)];
   if (links.length === 0) yield none(at, 'nothing', () => askAgain(NO_LINK[what]()));
   for (const [i, link] of links.entries())
     yield submission(links.length > 1 ? within(at, 'link', i + 1) : at, { kind: 'link', link });
 }
 
-async function* ofMailbox(box: Inside, text: string): AsyncGenerator<Submission> {
+async function* ofMailbox(box: ReadContext, text: string): AsyncGenerator<Submission> {
   const messages = messagesOf(text);
   for (const [i, message] of messages.entries()) {
     const place = messages.length > 1 ? within(box, 'mail', i + 1) : box;
@@ -282,7 +282,7 @@ async function* ofMailbox(box: Inside, text: string): AsyncGenerator<Submission>
       else yield none(place, 'damaged', () => askAgain(t('This mail is damaged.')));
       continue;
     }
-    const sender: Owner | null = mail.from === null ? null : { ...mail.from, saidBy: 'mail' };
+    const sender: Submitter | null = mail.from === null ? null : { ...mail.from, saidBy: 'mail' };
     const at = { ...place, owner: box.owner?.saidBy === 'platform' ? box.owner : sender };
     const [plain = [], html = []] = mail.texts.map(findLinks);
     const links = html.some(({ fragment }) => fragment !== '') ? html : plain;

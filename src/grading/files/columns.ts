@@ -1,26 +1,26 @@
 // Finds the header of a table of people, and reads each row's person from the columns that it names.
 
-import { areAnswers, EAST_ASIAN, EMAIL, filledColumns, isWholeName, mostly } from './cells.ts';
+import { areYesOrNo, EAST_ASIAN, EMAIL, filledColumns, isFullName, mostly } from './cells.ts';
 import {
   isAboutOthers,
   meaningOf,
   mentionsName,
   NAMING,
   withoutNotes,
-  type Meaning,
+  type ColumnRole,
 } from './headings.ts';
 import { nameWords, type Person } from './people.ts';
-import type { Row } from './table.ts';
+import type { SheetRow } from './table.ts';
 
-export interface Table {
-  readonly header: Row | null;
+export interface PeopleTable {
+  readonly header: SheetRow | null;
   /** The meaning of each heading, if Loom recognizes it and the cells are consistent with it. */
-  readonly meanings: readonly (Meaning | null)[];
+  readonly meanings: readonly (ColumnRole | null)[];
   /** The rows below the header. */
-  readonly body: readonly Row[];
+  readonly body: readonly SheetRow[];
 }
 
-export interface PersonRow extends Row {
+export interface PersonRow extends SheetRow {
   readonly person: Person;
   /** Shorter forms of the name, such as the first and last name without the middle name. */
   readonly aliases: readonly string[];
@@ -31,18 +31,18 @@ export interface PersonRow extends Row {
 const NAME = /^\p{L}[^:/@#]{0,79}$/u;
 
 /** Columns with these meanings say who a row is about. */
-export const IDENTIFYING: readonly Meaning[] = [...NAMING, 'email', 'id'];
+export const IDENTIFYING: readonly ColumnRole[] = [...NAMING, 'email', 'id'];
 
 /** The maximum number of title rows above the header. */
 const TITLES_MAX = 20;
 
-const hasLink = ({ cells }: Row): boolean => cells.some((cell) => /:\/\/|#[a-z]=/.test(cell));
+const hasLink = ({ cells }: SheetRow): boolean => cells.some((cell) => /:\/\/|#[a-z]=/.test(cell));
 
 /** These words never appear in a person's name. */
 const NAME_WORD = /\b(?:name|naam|nombre)\b|姓名|名称|昵称/i;
 
 /** A row that spans the table and has a heading such as `Name on badge` is the header, unless a better one exists. */
-function seemsHeader(cells: readonly string[], rows: readonly Row[]): boolean {
+function seemsHeader(cells: readonly string[], rows: readonly SheetRow[]): boolean {
   const width = cells.filter(Boolean).length;
   return (
     width > 1 &&
@@ -52,7 +52,7 @@ function seemsHeader(cells: readonly string[], rows: readonly Row[]): boolean {
 }
 
 /** Scores a row by the kinds of columns it names. A single match may be a coincidence, such as a role or a person's name. */
-function headingCount({ cells, number }: Row, rows: readonly Row[]): number {
+function headingCount({ cells, number }: SheetRow, rows: readonly SheetRow[]): number {
   if (cells.some((cell) => EMAIL.test(cell))) return 0;
   const meanings = cells.map(meaningOf);
   const [only, ...more] = [...IDENTIFYING, 'other' as const].filter((one) =>
@@ -72,8 +72,8 @@ function headingCount({ cells, number }: Row, rows: readonly Row[]): number {
 }
 
 /** Returns the row above the first link that names the most columns, or null if there is none. */
-export function headerOf(rows: readonly Row[]): Row | null {
-  let best: Row | null = null;
+export function headerOf(rows: readonly SheetRow[]): SheetRow | null {
+  let best: SheetRow | null = null;
   let most = 0;
   for (const row of rows.slice(0, TITLES_MAX + 1)) {
     if (hasLink(row)) break;
@@ -86,7 +86,7 @@ export function headerOf(rows: readonly Row[]): Row | null {
   return best;
 }
 
-export function tableOf(rows: readonly Row[], header = headerOf(rows)): Table {
+export function peopleTableOf(rows: readonly SheetRow[], header = headerOf(rows)): PeopleTable {
   const heads = header?.cells.join('\n');
   const body = rows.filter(
     ({ number, cells }) => number > (header?.number ?? 0) && cells.join('\n') !== heads,
@@ -95,24 +95,28 @@ export function tableOf(rows: readonly Row[], header = headerOf(rows)): Table {
 }
 
 /** The cells disambiguate a heading: `Guest` may contain Yes and No, and `User name` may contain full names. */
-function meaningsOf(headings: readonly string[], body: readonly Row[]): (Meaning | null)[] {
+function meaningsOf(headings: readonly string[], body: readonly SheetRow[]): (ColumnRole | null)[] {
   const columns = filledColumns(body);
   const said = headings.map(meaningOf);
-  const hasWholes = (at: number): boolean => mostly(columns[at] ?? [], isWholeName);
+  const hasWholes = (at: number): boolean => mostly(columns[at] ?? [], isFullName);
   const hasNames = (at: number, heading = headings[at] ?? ''): boolean =>
     mentionsName(heading) && !isAboutOthers(heading) && hasWholes(at);
   const isNamedElsewhere = said.some((meaning, at) => meaning === null && hasNames(at));
   const meanings = said.map((meaning, at) => {
     if (meaning !== 'person' && meaning !== 'name') return meaning;
     const isLabel = meaning === 'person' && isNamedElsewhere && !hasWholes(at);
-    return isLabel || areAnswers(columns[at] ?? []) ? 'other' : meaning;
+    return isLabel || areYesOrNo(columns[at] ?? []) ? 'other' : meaning;
   });
   if (NAMING.some((meaning) => meanings.includes(meaning))) return meanings;
   return meanings.map((meaning, at) => (meaning === 'id' && hasNames(at) ? 'person' : meaning));
 }
 
 /** Scores a column, to choose among columns with the same meaning. */
-function worthOf(meaning: Meaning | null, heading: string, cells: readonly string[]): number {
+function columnScore(
+  meaning: ColumnRole | null,
+  heading: string,
+  cells: readonly string[],
+): number {
   if (meaning === null) return new Set(cells).size;
   if (meaning === 'person') return new Set(cells.filter((cell) => NAME.test(cell))).size;
   // An address or ID that all rows share is the host's or the meeting's.
@@ -122,14 +126,14 @@ function worthOf(meaning: Meaning | null, heading: string, cells: readonly strin
 }
 
 /** Returns the nonempty columns with this meaning, best first. Ties go to the shortest heading, regardless of position. */
-function columnsOf({ header, meanings, body }: Table, meaning: Meaning | null): number[] {
+function columnsOf({ header, meanings, body }: PeopleTable, meaning: ColumnRole | null): number[] {
   if (!meanings.includes(meaning)) return [];
   return filledColumns(body)
     .map((cells, at) => ({ cells, at, heading: header?.cells[at] ?? '' }))
     .filter(({ cells, at }) => meanings[at] === meaning && cells.length > 0)
     .map(({ cells, at, heading }) => ({
       at,
-      worth: worthOf(meaning, heading, cells),
+      worth: columnScore(meaning, heading, cells),
       length: heading.length,
       text: [heading, ...cells].join(),
     }))
@@ -138,7 +142,7 @@ function columnsOf({ header, meanings, body }: Table, meaning: Meaning | null): 
 }
 
 /** Whether most cells in column `whole` strictly contain the corresponding cell in column `part`. */
-function encloses({ body }: Table, whole: number, part: number): boolean {
+function encloses({ body }: PeopleTable, whole: number, part: number): boolean {
   const spaced = (cell = ''): string =>
     ` ${(EAST_ASIAN.test(cell) ? cell.split('') : nameWords(cell)).join(' ')} `;
   const pairs = body
@@ -148,7 +152,7 @@ function encloses({ body }: Table, whole: number, part: number): boolean {
 }
 
 /** The columns that make up a name according to their headings, with the first name first. */
-export function headedNames(table: Table): number[] {
+export function headedNames(table: PeopleTable): number[] {
   const [first, middle, last, secondLast, named, person] = NAMING.map(
     (meaning) => columnsOf(table, meaning)[0],
   );
@@ -172,7 +176,10 @@ function formsOf(name: string, heading: string): string[] {
 }
 
 /** Adds the person to each row. Without usable headings or columns, it takes the first cell that looks like a name. */
-export function peopleOf(table: Table, names: readonly number[] = headedNames(table)): PersonRow[] {
+export function peopleOf(
+  table: PeopleTable,
+  names: readonly number[] = headedNames(table),
+): PersonRow[] {
   const { header, meanings, body } = table;
   const [wholes, emails = [], ids = [], unknown = []] = (
     ['name', 'email', 'id', null] as const
@@ -183,7 +190,7 @@ export function peopleOf(table: Table, names: readonly number[] = headedNames(ta
     .filter((at) => byColumn[at]?.some((cell) => EMAIL.test(cell)))
     .filter((at) => emails.length === 0 || !isAboutOthers(headings[at] ?? ''));
   const isHeaded = IDENTIFYING.some((meaning) => meanings.includes(meaning));
-  const hasAnswers = isHeaded ? [] : byColumn.map(areAnswers);
+  const hasAnswers = isHeaded ? [] : byColumn.map(areYesOrNo);
   const parts = names.map((column) => meanings[column]);
   const isFamilyLast = parts[0] === 'first' || parts.at(-1) === 'last';
   const main = names.filter((_, i) =>

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { writeBody } from '../../lab/recording/link-body.ts';
 import { collect, type Source, type Submission } from './collect.ts';
 import { binaryKind, decodeText } from '../../lab/files/decode.ts';
-import { peopleOf, tableOf } from './columns.ts';
+import { peopleOf, peopleTableOf } from './columns.ts';
 import { personOfPath } from './people.ts';
 import { readTable, writeTable } from './table.ts';
 
@@ -261,7 +261,8 @@ describe('a table', () => {
   });
 
   test('names people by first and last name, or without a header', () => {
-    const of = (text: string) => peopleOf(tableOf(readTable(text))).map(({ person }) => person);
+    const of = (text: string) =>
+      peopleOf(peopleTableOf(readTable(text))).map(({ person }) => person);
     const mia = { name: 'Mia Park', email: 'mia@example.org' };
     expect(of('Surname;First name;ID number;Email\nPark;Mia;7;mia@example.org')).toEqual([
       { ...mia, id: '7' },

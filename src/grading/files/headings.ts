@@ -47,9 +47,9 @@ const WORDS = {
   other: 'timestamp, answer, submission, hand-in, online text',
 };
 
-export type Meaning = keyof typeof WORDS;
+export type ColumnRole = keyof typeof WORDS;
 
-export const NAMING: readonly Meaning[] = [
+export const NAMING: readonly ColumnRole[] = [
   'first',
   'middle',
   'last',
@@ -81,14 +81,14 @@ const MEANINGS = new Map(
       .split(',')
       .map(nameWords)
       .flatMap((words) => [words, words.filter((word) => word !== 'de')])
-      .map((words) => [words.join(''), meaning as Meaning] as const),
+      .map((words) => [words.join(''), meaning as ColumnRole] as const),
   ),
 );
 
-const lookUp = (words: readonly string[]): Meaning | undefined => MEANINGS.get(words.join(''));
+const lookUp = (words: readonly string[]): ColumnRole | undefined => MEANINGS.get(words.join(''));
 
 /** Combines several meanings in one heading. For example, `Last name, first name` is a full name. */
-function together(meanings: readonly (Meaning | undefined)[]): Meaning | undefined {
+function combinedMeaning(meanings: readonly (ColumnRole | undefined)[]): ColumnRole | undefined {
   if (new Set(meanings).size === 1) return meanings[0];
   return meanings.every((each) => each === 'first' || each === 'last' || each === 'name')
     ? 'name'
@@ -96,18 +96,20 @@ function together(meanings: readonly (Meaning | undefined)[]): Meaning | undefin
 }
 
 /** The meaning of two known phrases in a row, such as `Nom et prénom`, `姓名 Name` or `Maximum score`. */
-function compound(words: readonly string[]): Meaning | undefined {
+function compound(words: readonly string[]): ColumnRole | undefined {
   const limited = lookUp([words.join('').replace(HIGHEST, '')]);
   if (limited === 'grade' || limited === 'points') return 'maximum';
   const text = words.filter((word) => word !== 'e').join('');
   return Array.from({ length: text.length }, (_, at) => {
     // A doubled syllable, as in Tenten, indicates a person's name.
     const halves = [text.slice(0, at), text.slice(at)];
-    return halves[0] === halves[1] ? undefined : together(halves.map((half) => MEANINGS.get(half)));
+    return halves[0] === halves[1]
+      ? undefined
+      : combinedMeaning(halves.map((half) => MEANINGS.get(half)));
   }).find(Boolean);
 }
 
-function phraseMeaning(text: string): Meaning | undefined {
+function phraseMeaning(text: string): ColumnRole | undefined {
   let words = wordsOf(text);
   if (LINK.test(words.join(' '))) return 'other';
   for (const filler of FILLERS)
@@ -124,7 +126,7 @@ export const withoutNotes = (cell: string): string =>
     .trim();
 
 /** Case, accents, spaces, punctuation and notes do not matter. */
-export function meaningOf(cell: string): Meaning | null {
+export function meaningOf(cell: string): ColumnRole | null {
   if (cell.length >= 160) return null;
   const notes = cell.normalize('NFKC').match(NOTE)?.join(' ') ?? '';
   const [text = ''] = withoutNotes(cell).split(/\n|\/(?!\/)/);

@@ -2,8 +2,8 @@
 // punctuation follows them. The fixed-length checksum marks the end of a link and confirms that it was reassembled
 // correctly.
 
-import { isWholeBody } from '../../lab/recording/link-body.ts';
-import { plainLines } from '../../lab/files/decode.ts';
+import { isCompleteBody } from '../../lab/recording/link-body.ts';
+import { normalizeLines } from '../../lab/files/decode.ts';
 
 export interface FoundLink {
   /** The query without the `?`, still percent-encoded. */
@@ -25,12 +25,12 @@ const ECHO =
   /^(?: {0,2}(?:< ?|\]?\(<? ?|\[ ?|"+>|[|\]])|"[^\n]{0,80}\\fldrslt[^\n]{0,200}?)(?:\S*= )?\S*$/;
 
 export function findLinks(sent: string): FoundLink[] {
-  const lines = withoutQuotedPrintable(plainLines(sent)).replace(INVISIBLE, '').split('\n');
+  const lines = withoutQuotedPrintable(normalizeLines(sent)).replace(INVISIBLE, '').split('\n');
   const joined = lines
     .map((line) => line.trimEnd())
     .join('\n')
     .replace(WRAP, '');
-  const text = unscanned(joined.replace(/&(?:amp;)+|&#0*38;|\\u0026/gi, '&')).replace(
+  const text = undoScanners(joined.replace(/&(?:amp;)+|&#0*38;|\\u0026/gi, '&')).replace(
     /\\(?=[_#&=.-])/g,
     '',
   );
@@ -50,7 +50,7 @@ export function findLinks(sent: string): FoundLink[] {
 }
 
 /** The link as it was copied, without the site. */
-export const addressOf = ({ query, fragment }: FoundLink): string =>
+export const linkText = ({ query, fragment }: FoundLink): string =>
   `${query === '' ? '' : `?${query}`}${fragment}`;
 
 interface Span {
@@ -82,7 +82,7 @@ function bodyAt(text: string, start: number): Span {
     .replace(/[‐‑]/g, '-')
     .replace(/[–—]/g, '--');
   const whole = `${tight.slice(0, -8)}${tight.slice(-8).toLowerCase()}`;
-  if (spaced !== '' && isWholeBody(whole)) return { text: whole, end: start + spaced.length };
+  if (spaced !== '' && isCompleteBody(whole)) return { text: whole, end: start + spaced.length };
   const rest = from(/[\w-]*(?:\.[\w-]+){0,2}/y);
   return { text: rest, end: start + rest.length };
 }
@@ -101,7 +101,7 @@ const unescaped = (text: string): string =>
   text.replace(/%([2-7][\da-f])/gi, (all, hex: string) => (hex === '20' ? all : charOf(hex)));
 
 /** Safe Links, Google and most other scanners wrap the URL in a query parameter. Proofpoint has two encodings of its own. */
-function unscanned(scanned: string): string {
+function undoScanners(scanned: string): string {
   let text = scanned
     .replace(
       /\/v2\/url\?u=([\w.-]+)/g,

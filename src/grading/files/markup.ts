@@ -1,9 +1,9 @@
 // Extracts text, links and tables from the web pages and office documents in which hand-ins arrive.
 
 import { decodeHTMLStrict } from 'entities/decode';
-import type { Packed } from './archive.ts';
+import type { ArchiveFile } from './archive.ts';
 import { decodeText } from '../../lab/files/decode.ts';
-import type { Row } from './table.ts';
+import type { SheetRow } from './table.ts';
 
 export const isMarkup = (text: string): boolean =>
   /<(?:html|body|p|div|br|wbr|a|span|td|meta|\?xml)[\s/>]/i.test(text);
@@ -12,7 +12,7 @@ const BREAKS = /^<\/?(?:br|p|div|li|tr|td|h\d|w:p|w:br|text:p)[\s/>]/i;
 const TAG = /<[/!?]?[a-z][\w:-]*(?:\s[^<>]*)?\/?>/gi;
 const TARGET = /\b(?:href|target|content)\s*=\s*(?:"([^"]*)"|'([^']*)')/i;
 /** Matches the end of a complete link body, even if an email scanner has wrapped the link. */
-const WHOLE = /[\w-]{40}\.[\da-f]{8}/;
+const COMPLETE_LINK = /[\w-]{40}\.[\da-f]{8}/;
 
 const targetOf = (tag: string): string => {
   const [, double, single] = TARGET.exec(tag) ?? [];
@@ -27,12 +27,12 @@ const ANCHORS =
 export function textOfMarkup(markup: string): string {
   // A page that redirects to a link repeats the link in its head.
   const [, body = ''] = markup.split(/<\/head>/i);
-  const text = (WHOLE.test(body) ? body : markup)
+  const text = (COMPLETE_LINK.test(body) ? body : markup)
     .replace(ANCHORS, (_, tag: string, shown: string) =>
-      WHOLE.test(targetOf(tag)) || !/[?#]\w+=/.test(shown) ? ` ${targetOf(tag)} ` : shown,
+      COMPLETE_LINK.test(targetOf(tag)) || !/[?#]\w+=/.test(shown) ? ` ${targetOf(tag)} ` : shown,
     )
     .replace(TAG, (tag) => {
-      if (WHOLE.test(targetOf(tag))) return ` ${targetOf(tag)} `;
+      if (COMPLETE_LINK.test(targetOf(tag))) return ` ${targetOf(tag)} `;
       return BREAKS.test(tag) ? '\n' : '';
     });
   return decodeHTMLStrict(text);
@@ -53,7 +53,7 @@ function repeatedCell(cell: string): string[] {
 }
 
 /** The rows of the tables in a web page or an office document. */
-export const rowsOfMarkup = (markup: string): Row[] =>
+export const rowsOfMarkup = (markup: string): SheetRow[] =>
   (markup.match(ROW) ?? [])
     .map((row, i) => ({
       number: i + 1,
@@ -66,7 +66,7 @@ export const rowsOfMarkup = (markup: string): Row[] =>
 
 export const textBesideRows = (markup: string): string => textOfMarkup(markup.replace(ROW, '\n'));
 
-const partOf = (files: readonly Packed[], name: string): string | null => {
+const partOf = (files: readonly ArchiveFile[], name: string): string | null => {
   const bytes = files.find(({ path }) => path === name)?.bytes ?? null;
   return bytes === null ? null : decodeText(bytes).text;
 };
@@ -86,7 +86,7 @@ function anchorOfField(field: string, code: string, shown: string): string {
 }
 
 /** Returns the markup of a Word or OpenDocument file with its links converted to HTML, or null for any other archive. */
-export function documentMarkup(files: readonly Packed[]): string | null {
+export function documentMarkup(files: readonly ArchiveFile[]): string | null {
   const body = partOf(files, 'word/document.xml') ?? partOf(files, 'content.xml');
   if (body === null) return null;
   // Word stores a link's target separately, and splits it at the `#`.
@@ -110,7 +110,7 @@ export function documentMarkup(files: readonly Packed[]): string | null {
 }
 
 /** The rows of each sheet of a workbook. Empty for any other archive. */
-export function workbookSheets(files: readonly Packed[]): Row[][] {
+export function workbookSheets(files: readonly ArchiveFile[]): SheetRow[][] {
   if (partOf(files, 'mimetype')?.endsWith('.spreadsheet') === true)
     return (partOf(files, 'content.xml') ?? '').split('</table:table>').map(rowsOfMarkup);
   // A Japanese name is followed by its pronunciation, which the sheet does not show.

@@ -2,9 +2,9 @@
 
 import papa from 'papaparse';
 import { csvRow } from '../../lab/files/csv-row.ts';
-import { plainLines } from '../../lab/files/decode.ts';
+import { normalizeLines } from '../../lab/files/decode.ts';
 
-export interface Row {
+export interface SheetRow {
   /** The row number as a spreadsheet shows it, starting at 1. */
   readonly number: number;
   readonly cells: readonly string[];
@@ -16,8 +16,8 @@ const SAMPLE = 50;
 const DECLARATION = /^"?sep=(.)"?\n/i;
 
 /** Returns all rows, including titles and the header, except empty rows and the line under a Markdown header. */
-export function rawRows(saved: string): Row[] {
-  const text = plainLines(saved).replace(DECLARATION, '');
+export function rawRows(saved: string): SheetRow[] {
+  const text = normalizeLines(saved).replace(DECLARATION, '');
   const options = { delimiter: separatorOf(saved), newline: '\n' };
   const { data, errors } = papa.parse(text, options);
   // A quote that is never closed would swallow the rows below it.
@@ -30,12 +30,12 @@ export function rawRows(saved: string): Row[] {
 }
 
 /** Like `rawRows`, but trims the cells. */
-export const readTable = (saved: string): Row[] =>
+export const readTable = (saved: string): SheetRow[] =>
   rawRows(saved).map(({ number, cells }) => ({ number, cells: cells.map((cell) => cell.trim()) }));
 
 /** Returns the declared separator, or else the one that splits the most rows into the same number of cells. */
 export function separatorOf(saved: string): string {
-  const text = plainLines(saved);
+  const text = normalizeLines(saved);
   const [, declared] = DECLARATION.exec(text) ?? [];
   if (declared !== undefined) return declared;
   const scores = SEPARATORS.map((delimiter) => {

@@ -7,7 +7,7 @@ import type { ClientOutcome, ClientResult } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 
 /** The result of sending one request to a simulated client. */
-export type Asked =
+export type RequestResult =
   /** `outcome` is null if the client lost power before the request ended. */
   | {
       readonly ok: true;
@@ -61,25 +61,25 @@ const FAILURES: Readonly<Partial<Record<Failure['type'], ErrorType>>> = {
   'future-timestamp': 'no-snapshot',
 };
 
-export const refused = (type: ErrorType, message: string): Answer<never> => ({
+export const errorAnswer = (type: ErrorType, message: string): Answer<never> => ({
   ok: false,
   error: { type, message, remedy: REMEDIES[type] },
 });
 
 /** Converts a request's result into a value or an error. */
 export function answerOf<Type extends ClientResult['type'], T>(
-  asked: Asked,
+  response: RequestResult,
   type: Type,
   valueOf: (result: Extract<ClientResult, { type: Type }>) => T,
 ): Answer<T> {
-  if (!asked.ok) return refused('misuse', asked.reason);
-  const { client, outcome, message = '' } = asked;
-  if (outcome === null) return refused('client-died', `${client} lost its power.`);
-  if (outcome.status !== 'ok') return refused(errorOf(outcome), message);
+  if (!response.ok) return errorAnswer('misuse', response.reason);
+  const { client, outcome, message = '' } = response;
+  if (outcome === null) return errorAnswer('client-died', `${client} lost its power.`);
+  if (outcome.status !== 'ok') return errorAnswer(errorOf(outcome), message);
   const { result } = outcome;
   return result.type === type
     ? { ok: true, value: valueOf(result as Extract<ClientResult, { type: Type }>) }
-    : refused('misuse', `This became part of the transaction that is open on ${client}.`);
+    : errorAnswer('misuse', `This became part of the transaction that is open on ${client}.`);
 }
 
 function errorOf(outcome: Exclude<ClientOutcome, { status: 'ok' }>): ErrorType {

@@ -2,13 +2,13 @@
 // locks and snapshots. It also checks every error and its advice.
 import { beforeEach, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { startInMemory } from '../in-memory.ts';
-import type { Lab } from '../lab.ts';
+import { startInMemory } from '../in-memory/in-memory.ts';
+import type { ClusterLab } from '../lab.ts';
 import type { Answer, ErrorType } from './answer.ts';
-import { clientOf } from './ask.ts';
+import { clientOf } from './send-request.ts';
 import type { Client } from './client.ts';
 
-let lab: Lab;
+let lab: ClusterLab;
 let client: Client;
 
 beforeEach(async () => {

@@ -5,18 +5,18 @@
 import { bytesOf } from '../../base/bytes.ts';
 import type { ClientRequest, TxnMode } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import { answerOf, refused, type Answer, type Asked } from './answer.ts';
-import { argumentRefusal, refusal } from './options.ts';
+import { answerOf, errorAnswer, type Answer, type RequestResult } from './answer.ts';
+import { argumentRefusal, optionsRefusal } from './options.ts';
 import { pairsOf, RawClient, type Pair } from './raw-client.ts';
 import { stalePathOf, type StaleOptions } from './stale-read.ts';
 import { Snapshot, Transaction } from './transaction.ts';
 
 /** Sends a request through the given client node or, if that is null, through one with no open transaction. */
-export type Ask = (
+export type SendRequest = (
   request: ClientRequest,
   client: NodeId | null,
   isPart?: boolean,
-) => Promise<Asked>;
+) => Promise<RequestResult>;
 
 export interface BeginOptions {
   /** Locks keys before it writes them. */
@@ -39,17 +39,17 @@ const BEGIN_OPTIONS = {
 } as const;
 
 export class Client {
-  readonly #ask: Ask;
+  readonly #ask: SendRequest;
   readonly raw: RawClient;
 
-  constructor(ask: Ask, sendsPartsSingly = false) {
-    this.#ask = ask;
-    this.raw = new RawClient((request, isPart) => ask(request, null, isPart), sendsPartsSingly);
+  constructor(send: SendRequest, sendsPartsSingly = false) {
+    this.#ask = send;
+    this.raw = new RawClient((request, isPart) => send(request, null, isPart), sendsPartsSingly);
   }
 
   /** Each transaction occupies one of the cluster's clients until it ends, so only four can be open at a time. */
   async begin(options: BeginOptions = {}): Promise<Answer<Transaction>> {
-    const problem = refusal('begin', options ?? {}, BEGIN_OPTIONS);
+    const problem = optionsRefusal('begin', options ?? {}, BEGIN_OPTIONS);
     if (problem !== null) return problem;
     // A request names only the modes that are on.
     const given = Object.entries(options ?? {}).filter(([, value]) => (value ?? false) !== false);
@@ -58,10 +58,10 @@ export class Client {
   }
 
   async #begin(mode: TxnMode): Promise<Answer<Transaction>> {
-    const asked = await this.#ask({ type: 'begin', name: null, ...mode }, null);
-    const client = asked.ok ? asked.client : null;
+    const response = await this.#ask({ type: 'begin', name: null, ...mode }, null);
+    const client = response.ok ? response.client : null;
     return answerOf(
-      asked,
+      response,
       'begin',
       ({ startTs }) => new Transaction((request) => this.#ask(request, client), startTs),
     );
@@ -70,10 +70,13 @@ export class Client {
   /** Returns a snapshot at a timestamp that PD has issued. */
   snapshot(at: number): Snapshot {
     if (typeof at !== 'number') {
-      const asked = { ok: false, reason: 'The timestamp of a snapshot must be a number.' } as const;
+      const response = {
+        ok: false,
+        reason: 'The timestamp of a snapshot must be a number.',
+      } as const;
       return new Snapshot(
-        async () => asked,
-        async () => refused('misuse', asked.reason),
+        async () => response,
+        async () => errorAnswer('misuse', response.reason),
       );
     }
     return new Snapshot(
@@ -90,8 +93,8 @@ export class Client {
     const path = argumentRefusal('staleRead', ['keys'], [keys]) ?? stalePathOf(options ?? {});
     if (!path.ok) return path;
     const request = { type: 'read', keys: keys.map(bytesOf), at: null, read: path.value } as const;
-    const asked = await this.#ask(request, options.client ?? null);
-    return answerOf(asked, 'read', ({ pairs, readTs = 0 }) => ({
+    const response = await this.#ask(request, options.client ?? null);
+    return answerOf(response, 'read', ({ pairs, readTs = 0 }) => ({
       pairs: pairsOf(pairs),
       timestamp: readTs,
     }));

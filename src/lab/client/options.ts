@@ -2,24 +2,28 @@
 // anything.
 // Untranslated file: Programs get their errors in English, whatever language the page shows.
 
-import { refused, type Answer } from './answer.ts';
+import { errorAnswer, type Answer } from './answer.ts';
 import { isRecord } from '../../base/plain.ts';
 
 /** The `typeof` of each option's value. */
 type OptionTypes = Readonly<Record<string, 'boolean' | 'number' | 'string'>>;
 
 /** Returns null if the method supports all of these options. */
-export function refusal(method: string, given: unknown, known: OptionTypes): Answer<never> | null {
-  if (!isRecord(given)) return refused('misuse', `The options of ${method} must be an object.`);
+export function optionsRefusal(
+  method: string,
+  given: unknown,
+  known: OptionTypes,
+): Answer<never> | null {
+  if (!isRecord(given)) return errorAnswer('misuse', `The options of ${method} must be an object.`);
   for (const [name, value] of Object.entries(given)) {
     if (value === undefined) continue;
     if (!Object.hasOwn(known, name)) {
       const names = Object.keys(known).join(', ');
       const remedy = names === '' ? 'It takes no options.' : `Use one of: ${names}.`;
-      return refused('misuse', `${method} has no option \`${name}\`. ${remedy}`);
+      return errorAnswer('misuse', `${method} has no option \`${name}\`. ${remedy}`);
     }
     if (value !== null && typeof value !== known[name])
-      return refused('misuse', `The option \`${name}\` of ${method} must be a ${known[name]}.`);
+      return errorAnswer('misuse', `The option \`${name}\` of ${method} must be a ${known[name]}.`);
   }
   return null;
 }
@@ -67,10 +71,10 @@ export function argumentRefusal(
     if (name === 'options') return null;
     const { fits, expected } = PARAMETERS[name];
     if (!fits(args[i]))
-      return refused('misuse', `The argument \`${name}\` of ${method} must be ${expected}.`);
+      return errorAnswer('misuse', `The argument \`${name}\` of ${method} must be ${expected}.`);
   }
   const extra = args.slice(signature.length).find(isRecord);
-  return extra === undefined ? null : refusal(method, extra, {});
+  return extra === undefined ? null : optionsRefusal(method, extra, {});
 }
 
 type Methods<T> = {

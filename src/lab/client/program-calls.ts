@@ -1,12 +1,12 @@
 // The cluster's side of a user program (program.ts). Starts the program's calls without advancing time, and buffers their
 // answers until the next reply to the program.
 
-import type { LabCore } from '../lab-core.ts';
+import type { LabCore } from '../core/lab-core.ts';
 import type { RunAnswer } from '../verbs/answers.ts';
 import type { Refused } from '../verbs/refusals.ts';
-import type { Begun } from '../waits.ts';
-import { beginAsk } from './ask.ts';
-import type { Ask } from './client.ts';
+import type { StartedCall } from '../core/waits.ts';
+import { beginRequest } from './send-request.ts';
+import type { SendRequest } from './client.ts';
 
 /** The calls that may wait for time to pass. A non-string argument becomes null, since it might not transfer between threads. */
 export type ProgramCall =
@@ -17,20 +17,20 @@ export type ProgramCall =
       readonly within: number | string | undefined;
     }
   | { readonly type: 'step' }
-  | { readonly type: 'ask'; readonly asked: Parameters<Ask> };
+  | { readonly type: 'ask'; readonly asked: Parameters<SendRequest> };
 
 /** `type` says what the call was waiting for, if anything. */
 export interface EndedCall {
   readonly id: number;
-  readonly type: Begun<unknown>['type'];
+  readonly type: StartedCall<unknown>['type'];
   readonly answer: unknown;
 }
 
 /** A refusal means that the cluster is gone. */
-export type Progress = { readonly ok: true; readonly ended: readonly EndedCall[] } | Refused;
+export type ProgramProgress = { readonly ok: true; readonly ended: readonly EndedCall[] } | Refused;
 
 /** The page loads the console only when it needs it. */
-type BeginLine = (line: string | null) => Begun<RunAnswer> | Promise<Begun<RunAnswer>>;
+type BeginLine = (line: string | null) => StartedCall<RunAnswer> | Promise<StartedCall<RunAnswer>>;
 
 export class ProgramCalls {
   readonly #ended: EndedCall[] = [];
@@ -39,11 +39,16 @@ export class ProgramCalls {
     return this.#ended.length > 0;
   }
 
-  news(): Progress {
+  news(): ProgramProgress {
     return { ok: true, ended: this.#ended.splice(0) };
   }
 
-  async start(lab: LabCore, id: number, call: ProgramCall, lines: BeginLine): Promise<Progress> {
+  async start(
+    lab: LabCore,
+    id: number,
+    call: ProgramCall,
+    lines: BeginLine,
+  ): Promise<ProgramProgress> {
     const begun = await begin(lab, call, lines);
     const end = (answer: unknown): void => void this.#ended.push({ id, type: begun.type, answer });
     if (begun.type === 'answered') end(begun.answer);
@@ -54,13 +59,17 @@ export class ProgramCalls {
     return this.news();
   }
 
-  async move(lab: LabCore): Promise<Progress> {
+  async move(lab: LabCore): Promise<ProgramProgress> {
     if (!this.hasNews) await lab.waits.move();
     return this.news();
   }
 }
 
-async function begin(lab: LabCore, call: ProgramCall, lines: BeginLine): Promise<Begun<unknown>> {
+async function begin(
+  lab: LabCore,
+  call: ProgramCall,
+  lines: BeginLine,
+): Promise<StartedCall<unknown>> {
   switch (call.type) {
     case 'run':
       return lines(call.line);
@@ -69,6 +78,6 @@ async function begin(lab: LabCore, call: ProgramCall, lines: BeginLine): Promise
     case 'step':
       return lab.beginStep((answer) => answer);
     case 'ask':
-      return beginAsk(lab, ...call.asked);
+      return beginRequest(lab, ...call.asked);
   }
 }

@@ -4,15 +4,15 @@
 
 import type { RunAnswer, StepAnswer, UntilAnswer, UntilOptions } from '../verbs/answers.ts';
 import { lineRefused, type Refused } from '../verbs/refusals.ts';
-import type { Asked } from './answer.ts';
-import { Client, type Ask } from './client.ts';
+import type { RequestResult } from './answer.ts';
+import { Client, type SendRequest } from './client.ts';
 import { ClientCalls } from './client-calls.ts';
 import { untilWarning } from './options.ts';
-import type { ProgramCall, Progress } from './program-calls.ts';
+import type { ProgramCall, ProgramProgress } from './program-calls.ts';
 
 export interface ProgramHost {
-  start(id: number, call: ProgramCall): Promise<Progress>;
-  move(): Promise<Progress>;
+  start(id: number, call: ProgramCall): Promise<ProgramProgress>;
+  move(): Promise<ProgramProgress>;
   /** Resolves once all pending promise callbacks have run, however long their chains are. */
   quiet(): Promise<void>;
   warn(warning: string): void;
@@ -56,7 +56,8 @@ export class Program {
   constructor(host: ProgramHost) {
     this.#host = host;
     this.#clientCalls = new ClientCalls(host.isLazy === true, () => this.#goOn());
-    const ask: Ask = (...asked) => this.#call<Asked>({ type: 'ask', asked }, (refused) => refused);
+    const ask: SendRequest = (...asked) =>
+      this.#call<RequestResult>({ type: 'ask', asked }, (refused) => refused);
     this.client = this.#clientCalls.watch(new Client(ask, host.sendsPartsSingly));
   }
 
@@ -160,7 +161,7 @@ export class Program {
   }
 
   /** Delivers the cluster's answers. If the cluster fails or is gone, ends the calls with these ids. */
-  async #hear(coming: Promise<Progress>, ids: readonly number[]): Promise<void> {
+  async #hear(coming: Promise<ProgramProgress>, ids: readonly number[]): Promise<void> {
     try {
       const progress = await coming;
       if (!progress.ok) {

@@ -4,7 +4,7 @@
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
 import type { RawClientRequest } from '../../tikv/client/request.ts';
 import { KEYS_MAX } from '../syntax/argument-limits.ts';
-import { answerOf, type Answer, type Asked } from './answer.ts';
+import { answerOf, type Answer, type RequestResult } from './answer.ts';
 import { checkArguments } from './options.ts';
 
 export type Pair = readonly [key: string, value: string];
@@ -12,11 +12,11 @@ export type Pair = readonly [key: string, value: string];
 export const pairsOf = (pairs: readonly (readonly [Bytes, Bytes])[]): Pair[] =>
   pairs.map(([key, value]) => [textOf(key), textOf(value)]);
 
-export const valueOf = (value: Bytes | null): string | null =>
+export const textOfValue = (value: Bytes | null): string | null =>
   value === null ? null : textOf(value);
 
 /** Returns the first error, or else all values. */
-export function all<T>(answers: readonly Answer<T>[]): Answer<T[]> {
+export function combineAnswers<T>(answers: readonly Answer<T>[]): Answer<T[]> {
   const values: T[] = [];
   for (const answer of answers) {
     if (!answer.ok) return answer;
@@ -32,14 +32,19 @@ const inRequests = <T>(items: readonly T[]): T[][] =>
   );
 
 /** One request's answer, and how many of its `keys` were certainly written. */
-function writtenBy(asked: Asked, type: 'put' | 'delete', keys: number): [Answer<void>, number] {
-  const why = asked.ok && asked.outcome?.status === 'undetermined' ? asked.outcome.why : null;
-  if (asked.ok && why?.type === 'partly-done') {
+function writtenBy(
+  response: RequestResult,
+  type: 'put' | 'delete',
+  keys: number,
+): [Answer<void>, number] {
+  const why =
+    response.ok && response.outcome?.status === 'undetermined' ? response.outcome.why : null;
+  if (response.ok && why?.type === 'partly-done') {
     const outcome = { status: 'failed', why: why.rest } as const;
-    const message = asked.restMessage ?? '';
-    return [answerOf({ ...asked, outcome, message }, type, () => undefined), why.done];
+    const message = response.restMessage ?? '';
+    return [answerOf({ ...response, outcome, message }, type, () => undefined), why.done];
   }
-  const answer = answerOf(asked, type, () => undefined);
+  const answer = answerOf(response, type, () => undefined);
   return [answer, answer.ok ? keys : 0];
 }
 
@@ -55,7 +60,7 @@ function allWritten(parts: readonly [Answer<void>, number][], keys: number): Ans
 }
 
 /** `isPart` means that the request is one of several for a single batch. */
-type AskRaw = (request: RawClientRequest, isPart?: boolean) => Promise<Asked>;
+type SendRaw = (request: RawClientRequest, isPart?: boolean) => Promise<RequestResult>;
 
 export class RawClient {
   static {
@@ -74,11 +79,11 @@ export class RawClient {
     });
   }
 
-  readonly #ask: AskRaw;
+  readonly #ask: SendRaw;
   readonly #sendsPartsSingly: boolean;
 
-  constructor(ask: AskRaw, sendsPartsSingly = false) {
-    this.#ask = ask;
+  constructor(send: SendRaw, sendsPartsSingly = false) {
+    this.#ask = send;
     this.#sendsPartsSingly = sendsPartsSingly;
   }
 
@@ -86,45 +91,45 @@ export class RawClient {
   async #askInParts<T>(
     items: readonly T[],
     requestOf: (part: T[]) => RawClientRequest,
-  ): Promise<[Asked, number][]> {
+  ): Promise<[RequestResult, number][]> {
     const parts = inRequests(items);
     if (parts.length > 1 && !this.#sendsPartsSingly)
       return Promise.all(
-        parts.map(async (part): Promise<[Asked, number]> => [
+        parts.map(async (part): Promise<[RequestResult, number]> => [
           await this.#ask(requestOf(part), true),
           part.length,
         ]),
       );
-    const answers: [Asked, number][] = [];
+    const answers: [RequestResult, number][] = [];
     for (const part of parts) {
-      const asked = await this.#ask(requestOf(part));
-      answers.push([asked, part.length]);
+      const response = await this.#ask(requestOf(part));
+      answers.push([response, part.length]);
       // The wait was abandoned, perhaps because the cluster was replaced, and a new cluster must not get the rest.
-      if (asked.ok && asked.outcome === null) break;
+      if (response.ok && response.outcome === null) break;
     }
     return answers;
   }
 
   async put(key: string, value: string): Promise<Answer<void>> {
-    const asked = await this.#ask({ type: 'put', key: bytesOf(key), value: bytesOf(value) });
-    return answerOf(asked, 'put', () => undefined);
+    const response = await this.#ask({ type: 'put', key: bytesOf(key), value: bytesOf(value) });
+    return answerOf(response, 'put', () => undefined);
   }
 
   /** The value is null if the key does not exist. */
   async get(key: string): Promise<Answer<string | null>> {
-    const asked = await this.#ask({ type: 'get', key: bytesOf(key) });
-    return answerOf(asked, 'get', ({ value }) => valueOf(value));
+    const response = await this.#ask({ type: 'get', key: bytesOf(key) });
+    return answerOf(response, 'get', ({ value }) => textOfValue(value));
   }
 
   async delete(key: string): Promise<Answer<void>> {
-    const asked = await this.#ask({ type: 'delete', key: bytesOf(key) });
-    return answerOf(asked, 'delete', () => undefined);
+    const response = await this.#ask({ type: 'delete', key: bytesOf(key) });
+    return answerOf(response, 'delete', () => undefined);
   }
 
   /** Scans in key order from `from` up to, but not including, `to`. An empty `to` means no upper bound. */
   async scan(from: string, to: string, limit: number): Promise<Answer<Pair[]>> {
-    const asked = await this.#ask(scanOf(from, to, limit));
-    return answerOf(asked, 'scan', ({ pairs }) => pairsOf(pairs));
+    const response = await this.#ask(scanOf(from, to, limit));
+    return answerOf(response, 'scan', ({ pairs }) => pairsOf(pairs));
   }
 
   /** Writes only if the key has the value `previous`. Null means that the key must not exist. */
@@ -133,28 +138,28 @@ export class RawClient {
     previous: string | null,
     value: string,
   ): Promise<Answer<{ readonly swapped: boolean; readonly previous: string | null }>> {
-    const asked = await this.#ask({
+    const response = await this.#ask({
       type: 'cas',
       key: bytesOf(key),
       previous: previous === null ? null : bytesOf(previous),
       value: bytesOf(value),
     });
-    return answerOf(asked, 'cas', (result) => ({
+    return answerOf(response, 'cas', (result) => ({
       swapped: result.succeeded,
-      previous: valueOf(result.previous),
+      previous: textOfValue(result.previous),
     }));
   }
 
   /** Scans the same range as `scan`, in reverse order. */
   async reverseScan(from: string, to: string, limit: number): Promise<Answer<Pair[]>> {
-    const asked = await this.#ask({ ...scanOf(from, to, limit), reverse: true });
-    return answerOf(asked, 'scan', ({ pairs }) => pairsOf(pairs));
+    const response = await this.#ask({ ...scanOf(from, to, limit), reverse: true });
+    return answerOf(response, 'scan', ({ pairs }) => pairsOf(pairs));
   }
 
   /** Like `scan`, without the values. */
   async scanKeys(from: string, to: string, limit: number): Promise<Answer<string[]>> {
-    const asked = await this.#ask({ ...scanOf(from, to, limit), keyOnly: true });
-    return answerOf(asked, 'keys', ({ keys }) => keys.map(textOf));
+    const response = await this.#ask({ ...scanOf(from, to, limit), keyOnly: true });
+    return answerOf(response, 'keys', ({ keys }) => keys.map(textOf));
   }
 
   /** A batch is not atomic: the writes may succeed in one Region and fail in another. */
@@ -162,7 +167,7 @@ export class RawClient {
     const last = [...new Map(pairs)].map(([key, value]) => [bytesOf(key), bytesOf(value)] as const);
     const parts = await this.#askInParts(last, (part) => ({ type: 'batch-put', pairs: part }));
     return allWritten(
-      parts.map(([asked, count]) => writtenBy(asked, 'put', count)),
+      parts.map(([response, count]) => writtenBy(response, 'put', count)),
       last.length,
     );
   }
@@ -173,8 +178,8 @@ export class RawClient {
       type: 'batch-get',
       keys: part,
     }));
-    const found = all(
-      parts.map(([asked]) => answerOf(asked, 'read', ({ pairs }) => pairsOf(pairs))),
+    const found = combineAnswers(
+      parts.map(([response]) => answerOf(response, 'read', ({ pairs }) => pairsOf(pairs))),
     );
     return found.ok ? { ok: true, value: found.value.flat() } : found;
   }
@@ -186,15 +191,19 @@ export class RawClient {
       keys: part,
     }));
     return allWritten(
-      parts.map(([asked, count]) => writtenBy(asked, 'delete', count)),
+      parts.map(([response, count]) => writtenBy(response, 'delete', count)),
       distinct.length,
     );
   }
 
   /** Deletes the keys from `from` up to, but not including, `to`. An empty `to` means no upper bound. */
   async deleteRange(from: string, to: string): Promise<Answer<void>> {
-    const asked = await this.#ask({ type: 'delete-range', from: bytesOf(from), to: bytesOf(to) });
-    return answerOf(asked, 'delete', () => undefined);
+    const response = await this.#ask({
+      type: 'delete-range',
+      from: bytesOf(from),
+      to: bytesOf(to),
+    });
+    return answerOf(response, 'delete', () => undefined);
   }
 }
 

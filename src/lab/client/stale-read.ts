@@ -4,8 +4,8 @@
 import type { StalePath } from '../../tikv/client/request.ts';
 import { parseNodeId } from '../../tikv/ids.ts';
 import { STALENESS_MAX_MS } from '../syntax/argument-limits.ts';
-import { refused, type Answer } from './answer.ts';
-import { refusal } from './options.ts';
+import { errorAnswer, type Answer } from './answer.ts';
+import { optionsRefusal } from './options.ts';
 
 export interface StaleOptions {
   /** Reads as of this many milliseconds ago. */
@@ -21,23 +21,23 @@ export interface StaleOptions {
 const TYPES = { stale: 'number', maxStale: 'number', store: 'string', client: 'string' } as const;
 
 export function stalePathOf(options: StaleOptions): Answer<StalePath> {
-  const problem = refusal('staleRead', options, TYPES);
+  const problem = optionsRefusal('staleRead', options, TYPES);
   if (problem !== null) return problem;
   const { stale = null, maxStale = null, store = null } = options;
   const agoMs = stale ?? maxStale;
   if (agoMs === null || (stale !== null && maxStale !== null))
-    return refused(
+    return errorAnswer(
       'misuse',
       'staleRead needs either `stale` or `maxStale`, as in { stale: 3000 }.',
     );
   if (!Number.isInteger(agoMs) || agoMs < 0 || agoMs > STALENESS_MAX_MS)
-    return refused(
+    return errorAnswer(
       'misuse',
       `A staleness is a whole number of milliseconds from 0 to ${STALENESS_MAX_MS}.`,
     );
   const node = store === null ? null : parseNodeId(store);
   if (store !== null && node?.kind !== 'store')
-    return refused('misuse', 'The option `store` of staleRead must name a store, such as s3.');
+    return errorAnswer('misuse', 'The option `store` of staleRead must name a store, such as s3.');
   const isBound = maxStale !== null;
   return { ok: true, value: { type: 'stale', store: node?.number ?? null, agoMs, isBound } };
 }

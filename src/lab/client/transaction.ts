@@ -3,9 +3,9 @@
 
 import { bytesOf, textOf } from '../../base/bytes.ts';
 import type { ClientRequest, CommitPath } from '../../tikv/client/request.ts';
-import { answerOf, type Answer, type Asked } from './answer.ts';
-import { checkArguments, refusal } from './options.ts';
-import { pairsOf, valueOf, type Pair } from './raw-client.ts';
+import { answerOf, type Answer, type RequestResult } from './answer.ts';
+import { checkArguments, optionsRefusal } from './options.ts';
+import { pairsOf, textOfValue, type Pair } from './raw-client.ts';
 
 export interface Committed {
   /** Null if there was nothing to write. */
@@ -34,68 +34,68 @@ export class Transaction {
     });
   }
 
-  readonly #client: (request: ClientRequest) => Promise<Asked>;
+  readonly #client: (request: ClientRequest) => Promise<RequestResult>;
   /** Tracked here because the client node may have begun another transaction since. */
   #isOver = false;
   /** The start timestamp from PD. All reads use it, except under read committed. */
   readonly startTs: number;
 
   /** `client` sends a request through the client node on which the transaction is open. */
-  constructor(client: (request: ClientRequest) => Promise<Asked>, startTs: number) {
+  constructor(client: (request: ClientRequest) => Promise<RequestResult>, startTs: number) {
     this.#client = client;
     this.startTs = startTs;
   }
 
-  async #ask(request: ClientRequest): Promise<Asked> {
+  async #ask(request: ClientRequest): Promise<RequestResult> {
     return this.#isOver
       ? { ok: false, reason: 'This transaction is over. Begin another one.' }
       : this.#client(request);
   }
 
-  async #end(type: 'commit' | 'rollback'): Promise<Asked> {
-    const asked = this.#ask({ type, name: null });
+  async #end(type: 'commit' | 'rollback'): Promise<RequestResult> {
+    const response = this.#ask({ type, name: null });
     this.#isOver = true;
-    return asked;
+    return response;
   }
 
   /** The value is null if the key does not exist for this transaction. */
   async get(key: string): Promise<Answer<string | null>> {
-    const asked = await this.#ask({ type: 'txn-get', key: bytesOf(key) });
-    return answerOf(asked, 'get', ({ value }) => valueOf(value));
+    const response = await this.#ask({ type: 'txn-get', key: bytesOf(key) });
+    return answerOf(response, 'get', ({ value }) => textOfValue(value));
   }
 
   /** Returns the pairs that exist. */
   async batchGet(keys: readonly string[]): Promise<Answer<Pair[]>> {
-    const asked = await this.#ask({ type: 'read', keys: keys.map(bytesOf), at: null });
-    return answerOf(asked, 'read', ({ pairs }) => pairsOf(pairs));
+    const response = await this.#ask({ type: 'read', keys: keys.map(bytesOf), at: null });
+    return answerOf(response, 'read', ({ pairs }) => pairsOf(pairs));
   }
 
   /** Scans from `from` up to, but not including, `to`. An empty `to` means no upper bound. */
   async scan(from: string, to: string, limit: number): Promise<Answer<Pair[]>> {
     const range = { from: bytesOf(from), to: bytesOf(to), limit };
-    const asked = await this.#ask({ type: 'txn-scan', ...range });
-    return answerOf(asked, 'scan', ({ pairs }) => pairsOf(pairs));
+    const response = await this.#ask({ type: 'txn-scan', ...range });
+    return answerOf(response, 'scan', ({ pairs }) => pairsOf(pairs));
   }
 
   /** Nothing is sent before the commit. */
   async set(key: string, value: string): Promise<Answer<void>> {
-    const asked = await this.#ask({
+    const response = await this.#ask({
       type: 'txn-put',
       key: bytesOf(key),
       value: bytesOf(value),
     });
-    return answerOf(asked, 'buffered', () => undefined);
+    return answerOf(response, 'buffered', () => undefined);
   }
 
   /** Like `set`, but the key must not already exist. */
   async insert(key: string, value: string): Promise<Answer<void>> {
-    const asked = await this.#ask({ type: 'insert', key: bytesOf(key), value: bytesOf(value) });
-    return answerOf(asked, 'buffered', () => undefined);
+    const response = await this.#ask({ type: 'insert', key: bytesOf(key), value: bytesOf(value) });
+    return answerOf(response, 'buffered', () => undefined);
   }
 
   async delete(key: string): Promise<Answer<void>> {
-    const asked = await this.#ask({ type: 'txn-delete', key: bytesOf(key) });
-    return answerOf(asked, 'buffered', () => undefined);
+    const response = await this.#ask({ type: 'txn-delete', key: bytesOf(key) });
+    return answerOf(response, 'buffered', () => undefined);
   }
 
   /**
@@ -106,28 +106,31 @@ export class Transaction {
     keys: readonly string[],
     options: LockOptions = {},
   ): Promise<Answer<(readonly [key: string, value: string | null])[]>> {
-    const problem = refusal('lockKeys', options, { wait: 'number', onlyIfExists: 'boolean' });
+    const problem = optionsRefusal('lockKeys', options, {
+      wait: 'number',
+      onlyIfExists: 'boolean',
+    });
     if (problem !== null) return problem;
     const { wait, onlyIfExists = false } = options;
-    const asked = await this.#ask({
+    const response = await this.#ask({
       type: 'lock',
       keys: keys.map(bytesOf),
       wait: wait ?? null,
       ...(onlyIfExists && { onlyIfExists }),
     });
-    return answerOf(asked, 'lock', ({ values }) =>
-      values.map(([key, value]) => [textOf(key), valueOf(value)] as const),
+    return answerOf(response, 'lock', ({ values }) =>
+      values.map(([key, value]) => [textOf(key), textOfValue(value)] as const),
     );
   }
 
   async commit(): Promise<Answer<Committed>> {
-    const asked = await this.#end('commit');
-    return answerOf(asked, 'commit', ({ commitTs, path }) => ({ commitTs, path }));
+    const response = await this.#end('commit');
+    return answerOf(response, 'commit', ({ commitTs, path }) => ({ commitTs, path }));
   }
 
   async rollback(): Promise<Answer<void>> {
-    const asked = await this.#end('rollback');
-    return answerOf(asked, 'rollback', () => undefined);
+    const response = await this.#end('rollback');
+    return answerOf(response, 'rollback', () => undefined);
   }
 }
 
@@ -141,12 +144,12 @@ export class Snapshot {
     });
   }
 
-  readonly #read: (keys: readonly string[]) => Promise<Asked>;
+  readonly #read: (keys: readonly string[]) => Promise<RequestResult>;
   readonly #begin: () => Promise<Answer<Transaction>>;
 
   /** `begin` starts a read-only transaction at the same timestamp. */
   constructor(
-    read: (keys: readonly string[]) => Promise<Asked>,
+    read: (keys: readonly string[]) => Promise<RequestResult>,
     begin: () => Promise<Answer<Transaction>>,
   ) {
     this.#read = read;

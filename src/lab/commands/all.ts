@@ -9,9 +9,9 @@ import { outside } from './outside.ts';
 import { pd } from './pd.ts';
 import { raft } from './raft.ts';
 import { settings } from './settings.ts';
-import { describe } from './table.ts';
+import { unionSpec } from './table.ts';
 
-export const COMMANDS = describe<Command>(
+export const COMMANDS = unionSpec<Command>(
   { ...nodes, ...network, ...raft, ...pd, ...clients, ...outside, ...settings },
   () => t('is not a command that this version of Loom knows'),
 );

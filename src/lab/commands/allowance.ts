@@ -16,7 +16,7 @@ export interface Allowance extends Permit {
 }
 
 /** The reason that a challenge does not allow a command. */
-export type Foul =
+export type AllowanceViolation =
   | { readonly kind: 'rule-not-offered' | 'second-rule' | 'no-actions-left' }
   | { readonly kind: 'verb-not-allowed'; readonly verb: string };
 
@@ -28,14 +28,17 @@ export function verbOf(command: Command): string {
 }
 
 /** Returns the reason that the challenge forbids this command regardless of the attempt's state, or null. */
-export function banOf({ allow, rules }: Permit, command: Command): Foul | null {
+export function banOf({ allow, rules }: Permit, command: Command): AllowanceViolation | null {
   if (command.type === 'mutate')
     return rules.includes(command.rule) ? null : { kind: 'rule-not-offered' };
   const verb = verbOf(command);
   return allow.includes(verb) ? null : { kind: 'verb-not-allowed', verb };
 }
 
-export function foulOf(allowance: Allowance, command: Command): Foul | null {
+export function allowanceViolation(
+  allowance: Allowance,
+  command: Command,
+): AllowanceViolation | null {
   const { rule, actionsLeft } = allowance;
   const ban = banOf(allowance, command);
   if (ban !== null) return ban;
@@ -44,8 +47,11 @@ export function foulOf(allowance: Allowance, command: Command): Foul | null {
   return actionsLeft > 0 ? null : { kind: 'no-actions-left' };
 }
 
-export function foulWords(foul: Foul, { allow }: Pick<Permit, 'allow'>): string {
-  switch (foul.kind) {
+export function allowanceWords(
+  violation: AllowanceViolation,
+  { allow }: Pick<Permit, 'allow'>,
+): string {
+  switch (violation.kind) {
     case 'rule-not-offered':
       return t('You cannot break this rule here.');
     case 'second-rule':
@@ -54,7 +60,7 @@ export function foulWords(foul: Foul, { allow }: Pick<Permit, 'allow'>): string 
       return t('No actions left.');
     case 'verb-not-allowed':
       return t('This `{verb}` command is not allowed here. Use: {allowed}.', {
-        verb: foul.verb,
+        verb: violation.verb,
         allowed: series(allow),
       });
   }
@@ -67,8 +73,8 @@ export function allowanceRefusal(
 ): string | null {
   if (allowance === undefined || commands.length === 0) return null;
   if (allowance.over !== null) return allowance.over;
-  const [foul] = commands.flatMap((command) => foulOf(allowance, command) ?? []);
-  if (foul !== undefined) return foulWords(foul, allowance);
+  const [violation] = commands.flatMap((command) => allowanceViolation(allowance, command) ?? []);
+  if (violation !== undefined) return allowanceWords(violation, allowance);
   return commands.filter(({ type }) => type !== 'mutate').length > allowance.actionsLeft
     ? t('This takes more actions than you have left.')
     : null;

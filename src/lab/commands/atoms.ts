@@ -8,7 +8,7 @@ import { series } from '../../projections/state/format.ts';
 import { TIME_MAX } from '../../sim/recording.ts';
 import { parseNodeId } from '../../tikv/ids.ts';
 
-export const whole = (
+export const integer = (
   min: number,
   max: number,
   wrong = (): string => t('must be a whole number from {min} to {max}', { min, max }),
@@ -19,13 +19,13 @@ export const whole = (
   );
 
 /** A count, or a number of microseconds for which `sim/commands` enforces a tighter bound. */
-export const count = whole(0, Number.MAX_SAFE_INTEGER);
+export const count = integer(0, Number.MAX_SAFE_INTEGER);
 /** A point in time or a duration. */
-export const time = whole(0, TIME_MAX, () => t('must be a time of at most 300 days'));
+export const time = integer(0, TIME_MAX, () => t('must be a time of at most 300 days'));
 /** The number of a store. */
-export const store = whole(1, 9999);
+export const store = integer(1, 9999);
 /** The id of a Region. */
-export const region = whole(1, Number.MAX_SAFE_INTEGER);
+export const region = integer(1, Number.MAX_SAFE_INTEGER);
 
 export const listOf = <Item extends v.GenericSchema>(item: Item, most: number) =>
   v.pipe(
@@ -73,4 +73,9 @@ export const label = v.strictObject({ key: labelWord(31), value: labelValue });
 export const labels = listOf(label, 16);
 
 /** The position of an input in the global input order. */
-export const inputKey = v.strictTuple([time, whole(-1, 1_000_000), whole(0, 10_000_000), count]);
+export const inputKey = v.strictTuple([
+  time,
+  integer(-1, 1_000_000),
+  integer(0, 10_000_000),
+  count,
+]);

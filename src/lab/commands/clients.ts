@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import { PEOPLE } from '../../base/people.ts';
 import { t } from '../../language/translate.ts';
-import { wordOf } from '../../projections/topics/wording/line-word.ts';
+import { wordOf } from '../../projections/topics/wording/console-word.ts';
 import type { Command } from '../../sim/command.ts';
 import type { ClientsCommand } from '../../sim/commands/clients.ts';
 import {
@@ -23,8 +23,8 @@ import {
   TXN_NAME,
 } from '../syntax/argument-limits.ts';
 import { printDuration } from '../syntax/print-duration.ts';
-import { bytes, count, node, nonEmptyListOf, oneOf, store, time, whole } from './atoms.ts';
-import { describe, entry, type Table } from './table.ts';
+import { bytes, count, node, nonEmptyListOf, oneOf, store, time, integer } from './atoms.ts';
+import { unionSpec, entry, type SpecTable } from './table.ts';
 
 const txnName = v.pipe(
   v.string(() => t('must be a name')),
@@ -41,12 +41,12 @@ const paths = {
     (read) => ` --path replica --store ${read.store === null ? 'nearest' : `s${read.store}`}`,
   ),
 };
-const path = describe<ReadPath>(paths, () => t('is not a read path'));
-const snapshotPath = describe<ReadPath | StalePath>(
+const path = unionSpec<ReadPath>(paths, () => t('is not a read path'));
+const snapshotPath = unionSpec<ReadPath | StalePath>(
   {
     ...paths,
     stale: entry(
-      { store: v.nullable(store), agoMs: whole(0, STALENESS_MAX_MS), isBound: v.boolean() },
+      { store: v.nullable(store), agoMs: integer(0, STALENESS_MAX_MS), isBound: v.boolean() },
       (read) => (read.store === null ? '' : ` --store s${read.store}`),
     ),
   },
@@ -59,119 +59,115 @@ function printStaleness({ agoMs, isBound }: StalePath, at: number | null): strin
 }
 
 const read = v.exactOptional(path.schema);
-const printPath = (by: ReadPath | undefined): string =>
-  by === undefined ? '' : path.line(by, null);
+const printPath = (clientPrefix: ReadPath | undefined): string =>
+  clientPrefix === undefined ? '' : path.line(clientPrefix, null);
 
 const written = entry(
   { key: bytes, value: bytes },
   ({ type, key, value }) => `${type} ${wordOf(key)} ${wordOf(value)}`,
 );
 const ofKey = entry({ key: bytes }, ({ type, key }) => `${type} ${wordOf(key)}`);
-const printEnd = (asked: { type: string; name: string | null }): string =>
-  asked.name === null ? asked.type : `${asked.type} ${asked.name}`;
+const printEnd = (req: { type: string; name: string | null }): string =>
+  req.name === null ? req.type : `${req.type} ${req.name}`;
 const yes = v.exactOptional(v.literal(true));
 const modes = { pessimistic: yes, asyncCommit: yes, onePc: yes };
-const printModes = (asked: TxnMode): string[] => [
-  ...(asked.readCommitted ? ['read-committed'] : asked.pessimistic ? ['pessimistic'] : []),
-  ...(asked.asyncCommit ? ['async'] : []),
-  ...(asked.onePc ? ['1pc'] : []),
+const printModes = (req: TxnMode): string[] => [
+  ...(req.readCommitted ? ['read-committed'] : req.pessimistic ? ['pessimistic'] : []),
+  ...(req.asyncCommit ? ['async'] : []),
+  ...(req.onePc ? ['1pc'] : []),
 ];
 /** A timestamp as PD issues it. */
 const timestamp = count;
 const keys = nonEmptyListOf(bytes, KEYS_MAX, () => t('must name a key'));
-const ofKeys = entry({ keys }, (asked) => `${asked.type} ${asked.keys.map(wordOf).join(' ')}`);
-const range = { from: bytes, to: bytes, limit: whole(1, SCAN_PAIRS_MAX) };
+const ofKeys = entry({ keys }, (req) => `${req.type} ${req.keys.map(wordOf).join(' ')}`);
+const range = { from: bytes, to: bytes, limit: integer(1, SCAN_PAIRS_MAX) };
 const printRange = ({ from, to, limit }: { from: string; to: string; limit: number }): string =>
   `${wordOf(from)}${to === '' ? '' : ` ${wordOf(to)}`} limit ${limit}`;
 
-const request = describe<ClientRequest>(
+const request = unionSpec<ClientRequest>(
   {
     put: written,
-    get: entry({ key: bytes, read }, (asked) => `get ${wordOf(asked.key)}${printPath(asked.read)}`),
+    get: entry({ key: bytes, read }, (req) => `get ${wordOf(req.key)}${printPath(req.read)}`),
     delete: ofKey,
-    scan: entry({ ...range, read, reverse: yes, keyOnly: yes }, (asked) => {
-      const how = `${asked.reverse ? ' --reverse' : ''}${asked.keyOnly ? ' --keys-only' : ''}`;
-      return `scan ${printRange(asked)}${how}${printPath(asked.read)}`;
+    scan: entry({ ...range, read, reverse: yes, keyOnly: yes }, (req) => {
+      const how = `${req.reverse ? ' --reverse' : ''}${req.keyOnly ? ' --keys-only' : ''}`;
+      return `scan ${printRange(req)}${how}${printPath(req.read)}`;
     }),
     'batch-put': entry(
       {
         pairs: nonEmptyListOf(v.strictTuple([bytes, bytes]), KEYS_MAX, () => t('must name a key')),
       },
-      (asked) => `batch-put ${asked.pairs.flat().map(wordOf).join(' ')}`,
+      (req) => `batch-put ${req.pairs.flat().map(wordOf).join(' ')}`,
     ),
     'batch-get': ofKeys,
     'batch-delete': ofKeys,
     'delete-range': entry(
       { from: bytes, to: bytes, space: v.exactOptional(v.literal('txn')) },
-      (asked) =>
-        `delete-range ${wordOf(asked.from)} ${wordOf(asked.to)}${asked.space ? ' --txn' : ''}`,
+      (req) => `delete-range ${wordOf(req.from)} ${wordOf(req.to)}${req.space ? ' --txn' : ''}`,
     ),
-    cas: entry({ key: bytes, previous: v.nullable(bytes), value: bytes }, (asked) => {
-      const previous = asked.previous === null ? '--absent' : wordOf(asked.previous);
-      return `cas ${wordOf(asked.key)} ${previous} ${wordOf(asked.value)}`;
+    cas: entry({ key: bytes, previous: v.nullable(bytes), value: bytes }, (req) => {
+      const previous = req.previous === null ? '--absent' : wordOf(req.previous);
+      return `cas ${wordOf(req.key)} ${previous} ${wordOf(req.value)}`;
     }),
-    begin: entry(
-      { name, ...modes, readCommitted: yes, at: v.exactOptional(timestamp) },
-      (asked) => {
-        const at = asked.at === undefined ? [] : ['at', asked.at];
-        const as = asked.name === null ? [] : ['as', asked.name];
-        return ['begin', ...printModes(asked), ...at, ...as].join(' ');
-      },
-    ),
+    begin: entry({ name, ...modes, readCommitted: yes, at: v.exactOptional(timestamp) }, (req) => {
+      const at = req.at === undefined ? [] : ['at', req.at];
+      const as = req.name === null ? [] : ['as', req.name];
+      return ['begin', ...printModes(req), ...at, ...as].join(' ');
+    }),
     commit: entry(
       { name, stepwise: yes },
-      (asked) => `${printEnd(asked)}${asked.stepwise ? ' --step' : ''}`,
+      (req) => `${printEnd(req)}${req.stepwise ? ' --step' : ''}`,
     ),
     rollback: entry({ name }, printEnd),
     'txn-put': written,
     'txn-get': entry(
       { key: bytes, read },
-      (asked) => `txn-get ${wordOf(asked.key)}${printPath(asked.read)}`,
+      (req) => `txn-get ${wordOf(req.key)}${printPath(req.read)}`,
     ),
     'txn-delete': ofKey,
     'txn-scan': entry(
       { ...range, read },
-      (asked) => `txn-scan ${printRange(asked)}${printPath(asked.read)}`,
+      (req) => `txn-scan ${printRange(req)}${printPath(req.read)}`,
     ),
     insert: written,
-    lock: entry({ keys, wait: v.nullable(whole(0, 3_600_000)), onlyIfExists: yes }, (asked) => {
-      const limit = asked.wait === 0 ? ' --nowait' : ` --wait ${asked.wait}ms`;
-      const wait = asked.wait === null ? '' : limit;
-      const only = asked.onlyIfExists ? ' --if-exists' : '';
-      return `lock ${asked.keys.map(wordOf).join(' ')}${wait}${only}`;
+    lock: entry({ keys, wait: v.nullable(integer(0, 3_600_000)), onlyIfExists: yes }, (req) => {
+      const limit = req.wait === 0 ? ' --nowait' : ` --wait ${req.wait}ms`;
+      const wait = req.wait === null ? '' : limit;
+      const only = req.onlyIfExists ? ' --if-exists' : '';
+      return `lock ${req.keys.map(wordOf).join(' ')}${wait}${only}`;
     }),
     read: entry(
       { keys, at: v.nullable(timestamp), read: v.exactOptional(snapshotPath.schema) },
-      (asked) => {
-        const age = asked.read?.type === 'stale' ? printStaleness(asked.read, asked.at) : '';
-        const how = asked.read === undefined ? '' : snapshotPath.line(asked.read, null);
-        const at = asked.at === null ? '' : ` at ${asked.at}`;
-        return `read ${asked.keys.map(wordOf).join(' ')}${at}${age}${how}`;
+      (req) => {
+        const age = req.read?.type === 'stale' ? printStaleness(req.read, req.at) : '';
+        const how = req.read === undefined ? '' : snapshotPath.line(req.read, null);
+        const at = req.at === null ? '' : ` at ${req.at}`;
+        return `read ${req.keys.map(wordOf).join(' ')}${at}${age}${how}`;
       },
     ),
     move: entry(
       {
-        amount: whole(1, AMOUNT_MAX),
+        amount: integer(1, AMOUNT_MAX),
         from: bytes,
         to: bytes,
         name: v.exactOptional(txnName),
         ...modes,
       },
-      (asked) => {
-        const accounts = [asked.from, asked.to].map(wordOf);
-        const as = asked.name === undefined ? [] : ['as', asked.name];
-        return ['move', asked.amount, ...accounts, ...printModes(asked), ...as].join(' ');
+      (req) => {
+        const accounts = [req.from, req.to].map(wordOf);
+        const as = req.name === undefined ? [] : ['as', req.name];
+        return ['move', req.amount, ...accounts, ...printModes(req), ...as].join(' ');
       },
     ),
-    gc: entry({ safePoint: v.nullable(timestamp) }, (asked) =>
-      asked.safePoint === null ? 'gc' : `gc to ${asked.safePoint}`,
+    gc: entry({ safePoint: v.nullable(timestamp) }, (req) =>
+      req.safePoint === null ? 'gc' : `gc to ${req.safePoint}`,
     ),
   },
   () => t('is not a request that a client knows'),
 );
 
 /** Prints a request without its client, as in `get a`. */
-export const printRequest = (asked: ClientRequest): string => request.line(asked, null);
+export const printRequest = (req: ClientRequest): string => request.line(req, null);
 
 /** The names that a load writes have this form. */
 export const PERSON = /^[a-z]{1,16}\d{0,4}$/;
@@ -179,13 +175,13 @@ export const PERSON = /^[a-z]{1,16}\d{0,4}$/;
 const load = v.pipe(
   v.strictObject({
     kind: oneOf(LOAD_KINDS),
-    rate: whole(1, RATE_MAX),
+    rate: integer(1, RATE_MAX),
     duration: v.nullable(time),
     space: v.exactOptional(v.literal('txn')),
-    reads: v.exactOptional(whole(0, 100)),
+    reads: v.exactOptional(integer(0, 100)),
     keys: v.exactOptional(oneOf(TRAFFIC_KEYS)),
     path: v.exactOptional(oneOf(TRAFFIC_PATHS)),
-    round: v.exactOptional(whole(1, ROUND_MAX)),
+    round: v.exactOptional(integer(1, ROUND_MAX)),
     except: v.exactOptional(
       nonEmptyListOf(
         v.pipe(
@@ -208,16 +204,16 @@ const load = v.pipe(
 );
 
 /** The prefix of a line for any client other than the first. */
-export const by = (client: NodeId): string => (client === 'c1' ? '' : `${client}: `);
+export const clientPrefix = (client: NodeId): string => (client === 'c1' ? '' : `${client}: `);
 
-export const clients: Table<Command, Exclude<ClientsCommand['type'], 'outside'>> = {
+export const clients: SpecTable<Command, Exclude<ClientsCommand['type'], 'outside'>> = {
   request: entry(
     { client: node, request: request.schema },
-    (command) => `${by(command.client)}${printRequest(command.request)}`,
+    (command) => `${clientPrefix(command.client)}${printRequest(command.request)}`,
   ),
   'continue-commit': entry(
     { client: node, toEnd: v.boolean() },
-    (command) => `${by(command.client)}continue${command.toEnd ? ' --all' : ''}`,
+    (command) => `${clientPrefix(command.client)}continue${command.toEnd ? ' --all' : ''}`,
   ),
   load: entry({ client: node, load }, (command) => {
     const { kind, rate, duration, space, round, except, reads, keys, path } = command.load;
@@ -230,7 +226,7 @@ export const clients: Table<Command, Exclude<ClientsCommand['type'], 'outside'>>
       ...(keys ? ['--keys', keys] : []),
       ...(path ? ['--path', path] : []),
     ];
-    return [`${by(command.client)}load ${kind} ${rate}/s`, ...words].join(' ');
+    return [`${clientPrefix(command.client)}load ${kind} ${rate}/s`, ...words].join(' ');
   }),
-  'load-stop': entry({ client: node }, (command) => `${by(command.client)}load stop`),
+  'load-stop': entry({ client: node }, (command) => `${clientPrefix(command.client)}load stop`),
 };

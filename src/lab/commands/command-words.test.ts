@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { LONE_PD } from '../../projections/state/format.ts';
-import { commandMark, commandText } from '../../projections/topics/commands/all.ts';
+import { commandMark, commandText } from '../../projections/topics/commands/command-words.ts';
 import { readLine } from '../console/console.ts';
 
 const names = { nodes: ['s1', 's2', 's3', 'pd1', 'pd2', 'c1'], regions: [1, 5] };

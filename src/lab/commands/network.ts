@@ -7,10 +7,10 @@ import type { NetworkCommand } from '../../sim/commands/network.ts';
 import type { RecordId } from '../../sim/record-id.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { decimal, printDuration } from '../syntax/print-duration.ts';
-import { count, node, whole, labelValue } from './atoms.ts';
-import { entry, type Table } from './table.ts';
+import { count, node, integer, labelValue } from './atoms.ts';
+import { entry, type SpecTable } from './table.ts';
 
-const perMillion = whole(0, 1_000_000);
+const perMillion = integer(0, 1_000_000);
 const message = v.strictObject({ node, n: count });
 const someNode = v.nullable(node);
 const kind = v.nullable(
@@ -40,7 +40,7 @@ const ofKind = (word: 'discard' | 'hold' | 'release') =>
     return `${word} ${command.kind ?? 'all'}${from}${to}`;
   });
 
-export const network: Table<Command, NetworkCommand['type']> = {
+export const network: SpecTable<Command, NetworkCommand['type']> = {
   partition: entry({ groups: v.array(v.array(node)), oneWay: v.boolean() }, (command) => {
     const sides = command.groups.map((group) => group.join(',')).join('|');
     return `partition ${sides}${command.oneWay ? ' --oneway' : ''}`;

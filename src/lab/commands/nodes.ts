@@ -9,12 +9,12 @@ import type { DiskFault } from '../../sim/disk.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import type { StoreLabel } from '../../tikv/pd/message.ts';
 import { printDuration } from '../syntax/print-duration.ts';
-import { count, inputKey, labels, missed, node, oneOf, whole } from './atoms.ts';
-import { describe, entry, type Table } from './table.ts';
+import { count, inputKey, labels, missed, node, oneOf, integer } from './atoms.ts';
+import { unionSpec, entry, type SpecTable } from './table.ts';
 
 const ofNode = entry({ node }, (command) => `${command.type} ${command.node}`);
 
-const fault = describe<DiskFault>(
+const fault = unionSpec<DiskFault>(
   {
     none: entry({}, () => 'ok'),
     slow: entry({ by: count }, ({ by }) => `slow ${printDuration(by)}`),
@@ -29,9 +29,9 @@ const fault = describe<DiskFault>(
 export const printLabels = (list: readonly StoreLabel[]): string =>
   list.map(({ key, value }) => ` ${key}=${value}`).join('');
 
-const signed = whole(-Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
+const signed = integer(-Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
 
-export const nodes: Table<Command, NodesCommand['type']> = {
+export const nodes: SpecTable<Command, NodesCommand['type']> = {
   kill: ofNode,
   'kill-at': entry({ node, step: v.nullable(oneOf(COMMIT_STEPS)) }, (command) =>
     command.step === null ? `disarm ${command.node}` : `kill ${command.node} at ${command.step}`,
@@ -52,7 +52,7 @@ export const nodes: Table<Command, NodesCommand['type']> = {
     { node, fault: fault.schema },
     (command) => `disk ${command.node} ${fault.line(command.fault, null)}`,
   ),
-  skew: entry({ node, offset: signed, ppm: whole(-1_000_000, 1_000_000) }, (command) => {
+  skew: entry({ node, offset: signed, ppm: integer(-1_000_000, 1_000_000) }, (command) => {
     const drift = command.ppm === 0 ? '' : ` drift ${command.ppm}`;
     return `skew ${command.node} ${printDuration(command.offset)}${drift}`;
   }),

@@ -3,14 +3,14 @@
 
 import * as v from 'valibot';
 import { t } from '../../language/translate.ts';
-import { wordOf } from '../../projections/topics/wording/line-word.ts';
+import { wordOf } from '../../projections/topics/wording/console-word.ts';
 import type { Command } from '../../sim/command.ts';
 import type { OutsideMessage, OutsidePdCall } from '../../tikv/client/outside.ts';
 import type { RawRequest } from '../../tikv/raftstore/message.ts';
 import type { TxnRequest } from '../../tikv/txn/request.ts';
-import { bytes, count, node, oneOf, whole } from './atoms.ts';
-import { by } from './clients.ts';
-import { describe, entry, type Table } from './table.ts';
+import { bytes, count, node, oneOf, integer } from './atoms.ts';
+import { clientPrefix } from './clients.ts';
+import { unionSpec, entry, type SpecTable } from './table.ts';
 
 /** Later than the end of virtual time, and far enough below 2^53 that a store can still add to it. */
 export const OUTSIDE_TS_MAX = 8e15;
@@ -20,10 +20,10 @@ export const OUTSIDE_COUNT_MAX = 2 ** 32 - 1;
 /** The line shows the whole message as JSON, so its parts print nothing themselves. */
 const part = <Fields extends v.ObjectEntries>(fields: Fields) => entry(fields, () => '');
 
-const ts = whole(0, OUTSIDE_TS_MAX);
-const startTs = whole(1, OUTSIDE_TS_MAX);
+const ts = integer(0, OUTSIDE_TS_MAX);
+const startTs = integer(1, OUTSIDE_TS_MAX);
 const plainTs = v.union([ts, v.literal('max')], () => t('must be a timestamp or "max"'));
-const amount = whole(0, OUTSIDE_COUNT_MAX);
+const amount = integer(0, OUTSIDE_COUNT_MAX);
 const flag = v.boolean(() => t('must be true or false'));
 const list = <Item extends v.GenericSchema>(item: Item) => v.array(item, () => t('must be a list'));
 const some = <Item extends v.GenericSchema>(item: Item) =>
@@ -35,7 +35,7 @@ const yes = v.exactOptional(v.literal(true));
 const key = bytes;
 const keys = some(key);
 
-const raw = describe<RawRequest>(
+const raw = unionSpec<RawRequest>(
   {
     'raw-get': part({ key }),
     'raw-put': part({ key, value: bytes }),
@@ -81,7 +81,7 @@ const unset = <T>() =>
   );
 type Found = Extract<TxnRequest, { type: 'resolve-lock' }>['keys'];
 
-const txn = describe<TxnRequest>(
+const txn = unionSpec<TxnRequest>(
   {
     prewrite: part({
       mutations: some(mutation),
@@ -146,7 +146,7 @@ const txn = describe<TxnRequest>(
   () => t('is not a transactional request'),
 );
 
-const call = describe<OutsidePdCall>(
+const call = unionSpec<OutsidePdCall>(
   {
     tso: part({ count: amount }),
     'get-region': part({ key }),
@@ -171,7 +171,7 @@ const context = v.strictObject({
   isUnchecked: v.exactOptional(v.literal(true)),
 });
 
-const message = describe<OutsideMessage>(
+const message = unionSpec<OutsideMessage>(
   {
     'kv-request': part({ context, request: raw.schema }),
     'txn-request': part({ context, request: txn.schema }),
@@ -183,10 +183,10 @@ const message = describe<OutsideMessage>(
 const notAMethod = (): string => t('must be the name of a gRPC method, such as KvGet');
 const rpc = v.pipe(v.string(notAMethod), v.regex(/^[A-Za-z]{1,40}$/, notAMethod));
 
-export const outside: Table<Command, 'outside'> = {
+export const outside: SpecTable<Command, 'outside'> = {
   outside: entry(
     { client: node, to: node, rpc, message: message.schema },
     (command) =>
-      `${by(command.client)}outside ${command.to} ${command.rpc} ${wordOf(JSON.stringify(command.message))}`,
+      `${clientPrefix(command.client)}outside ${command.to} ${command.rpc} ${wordOf(JSON.stringify(command.message))}`,
   ),
 };

@@ -2,10 +2,10 @@
 
 import * as v from 'valibot';
 import { t } from '../../language/translate.ts';
-import { wordOf } from '../../projections/topics/wording/line-word.ts';
+import { wordOf } from '../../projections/topics/wording/console-word.ts';
 import { ruleGroupWords } from '../../projections/topics/pd/rule-group-words.ts';
 import type { Command } from '../../sim/command.ts';
-import type { AskPd } from '../../sim/commands/pd.ts';
+import type { PdRequestCommand } from '../../sim/commands/pd.ts';
 import type { PdCommand, SetRules } from '../../tikv/pd/command.ts';
 import { LOCATION_LABELS_MAX } from '../../tikv/pd/location.ts';
 import { schedulerNamed } from '../../tikv/pd/schedulers.ts';
@@ -24,10 +24,10 @@ import {
   splitKeys,
   store,
   time,
-  whole,
+  integer,
 } from './atoms.ts';
 import { printLabels } from './nodes.ts';
-import { describe, entry, type Table } from './table.ts';
+import { unionSpec, entry, type SpecTable } from './table.ts';
 
 const scheduler = v.pipe(
   v.string(() => t('must name a scheduler')),
@@ -51,7 +51,7 @@ const constraint = v.pipe(
 );
 const rule = v.strictObject({
   role: oneOf(ROLES),
-  count: whole(1, 9),
+  count: integer(1, 9),
   constraints: listOf(constraint, 16),
 });
 
@@ -65,15 +65,15 @@ const range = {
 
 const onStore = entry(
   { region, store },
-  (asked) => `operator add ${asked.type} r${asked.region} s${asked.store}`,
+  (req) => `operator add ${req.type} r${req.region} s${req.store}`,
 );
 const ofScheduler = (word: 'add' | 'remove') =>
-  entry({ name: scheduler, store: v.nullable(store) }, (asked) => {
-    const of = asked.store === null ? '' : ` s${asked.store}`;
-    return `scheduler ${word} ${asked.name}${of}`;
+  entry({ name: scheduler, store: v.nullable(store) }, (req) => {
+    const of = req.store === null ? '' : ` s${req.store}`;
+    return `scheduler ${word} ${req.name}${of}`;
   });
 
-const request = describe<PdCommand>(
+const request = unionSpec<PdCommand>(
   {
     'transfer-pd-leader': entry({ member: v.nullable(node) }, ({ member }) =>
       member === null ? 'member leader resign' : `member leader transfer ${member}`,
@@ -84,15 +84,15 @@ const request = describe<PdCommand>(
     'remove-peer': onStore,
     'transfer-peer': entry(
       { region, from: store, to: store },
-      (asked) => `operator add transfer-peer r${asked.region} s${asked.from} s${asked.to}`,
+      (req) => `operator add transfer-peer r${req.region} s${req.from} s${req.to}`,
     ),
     'transfer-region': entry(
       {
         region,
         peers: nonEmptyListOf(target, 9, () => t('must have an entry')),
       },
-      (asked) =>
-        `operator add transfer-region r${asked.region}${asked.peers.map(({ store: id, role }) => ` s${id} ${role}`).join('')}`,
+      (req) =>
+        `operator add transfer-region r${req.region}${req.peers.map(({ store: id, role }) => ` s${id} ${role}`).join('')}`,
     ),
     'split-region': entry(
       {
@@ -105,36 +105,36 @@ const request = describe<PdCommand>(
     ),
     'merge-region': entry(
       { region, target: region },
-      (asked) => `merge r${asked.region} r${asked.target}`,
+      (req) => `merge r${req.region} r${req.target}`,
     ),
-    'scatter-region': entry({ region }, (asked) => `operator add scatter-region r${asked.region}`),
-    'remove-operator': entry({ region }, (asked) => `operator remove r${asked.region}`),
+    'scatter-region': entry({ region }, (req) => `operator add scatter-region r${req.region}`),
+    'remove-operator': entry({ region }, (req) => `operator remove r${req.region}`),
     'add-scheduler': ofScheduler('add'),
     'remove-scheduler': ofScheduler('remove'),
     'pause-scheduler': entry(
       { name: scheduler, duration: time },
-      (asked) => `scheduler pause ${asked.name} ${printDuration(asked.duration)}`,
+      (req) => `scheduler pause ${req.name} ${printDuration(req.duration)}`,
     ),
-    'resume-scheduler': entry({ name: scheduler }, (asked) => `scheduler resume ${asked.name}`),
+    'resume-scheduler': entry({ name: scheduler }, (req) => `scheduler resume ${req.name}`),
     'remove-failed-stores': entry(
       {
         stores: nonEmptyListOf(store, STORE_NUMBER_MAX, () => t('must name a store')),
         timeout: time,
       },
-      (asked) =>
-        `unsafe remove-failed-stores ${asked.stores.map((id) => `s${id}`).join(',')}${asked.timeout === RECOVERY_TIMEOUT ? '' : ` --timeout ${printDuration(asked.timeout)}`}`,
+      (req) =>
+        `unsafe remove-failed-stores ${req.stores.map((id) => `s${id}`).join(',')}${req.timeout === RECOVERY_TIMEOUT ? '' : ` --timeout ${printDuration(req.timeout)}`}`,
     ),
     'abort-recovery': entry({}, () => 'unsafe remove-failed-stores abort'),
-    'delete-store': entry({ store }, (asked) => `store delete s${asked.store}`),
-    'cancel-delete-store': entry({ store }, (asked) => `store cancel-delete s${asked.store}`),
+    'delete-store': entry({ store }, (req) => `store delete s${req.store}`),
+    'cancel-delete-store': entry({ store }, (req) => `store cancel-delete s${req.store}`),
     'label-store': entry(
       { store, labels },
-      (asked) => `store label s${asked.store}${printLabels(asked.labels)}`,
+      (req) => `store label s${req.store}${printLabels(req.labels)}`,
     ),
-    'isolation-level': entry({ label: v.union([v.literal(''), locationLabel]) }, (asked) =>
-      asked.label === ''
+    'isolation-level': entry({ label: v.union([v.literal(''), locationLabel]) }, (req) =>
+      req.label === ''
         ? "config set isolation-level ''"
-        : `config set isolation-level ${asked.label}`,
+        : `config set isolation-level ${req.label}`,
     ),
     'set-rules': entry(
       {
@@ -146,32 +146,29 @@ const request = describe<PdCommand>(
     ),
     'remove-rules': entry(
       { group: locationLabel },
-      (asked) => `config placement-rules delete ${asked.group}`,
+      (req) => `config placement-rules delete ${req.group}`,
     ),
     'pin-regions': entry(
       { id: locationLabel, ...range },
-      (asked) => `config region-label set ${asked.id} schedule=deny${printRange(asked)}`,
+      (req) => `config region-label set ${req.id} schedule=deny${printRange(req)}`,
     ),
-    'unpin-regions': entry(
-      { id: locationLabel },
-      (asked) => `config region-label delete ${asked.id}`,
-    ),
+    'unpin-regions': entry({ id: locationLabel }, (req) => `config region-label delete ${req.id}`),
     'store-limit': entry(
       {
         store: v.nullable(store),
         limit: v.nullable(oneOf(['add-peer', 'remove-peer'])),
-        rate: v.nullable(whole(1, 999_999)),
+        rate: v.nullable(integer(1, 999_999)),
       },
-      (asked) => {
-        const of = asked.store === null ? 'all' : `s${asked.store}`;
-        const kind = asked.limit === null ? '' : ` ${asked.limit}`;
-        return `store limit ${of} ${asked.rate ?? 'none'}${kind}`;
+      (req) => {
+        const of = req.store === null ? 'all' : `s${req.store}`;
+        const kind = req.limit === null ? '' : ` ${req.limit}`;
+        return `store limit ${of} ${req.rate ?? 'none'}${kind}`;
       },
     ),
-    'location-labels': entry({ labels: listOf(locationLabel, LOCATION_LABELS_MAX) }, (asked) =>
-      asked.labels.length === 0
+    'location-labels': entry({ labels: listOf(locationLabel, LOCATION_LABELS_MAX) }, (req) =>
+      req.labels.length === 0
         ? "config set location-labels ''"
-        : `config set location-labels ${asked.labels.join(',')}`,
+        : `config set location-labels ${req.labels.join(',')}`,
     ),
   },
   () => t('is not a request that PD knows'),
@@ -206,6 +203,6 @@ function quotedKey(key: string): string {
   return /^r?\d+$/i.test(word) ? `'${word}'` : word;
 }
 
-export const pd: Table<Command, AskPd['type']> = {
+export const pd: SpecTable<Command, PdRequestCommand['type']> = {
   pd: entry({ request: request.schema }, (command) => request.line(command.request, null)),
 };

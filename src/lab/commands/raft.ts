@@ -2,19 +2,19 @@
 
 import * as v from 'valibot';
 import { t } from '../../language/translate.ts';
-import { wordOf } from '../../projections/topics/wording/line-word.ts';
+import { wordOf } from '../../projections/topics/wording/console-word.ts';
 import { STORE_NUMBER_MAX } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
-import type { RaftCommand } from '../../sim/commands/raft.ts';
+import type { ReplicaCommand } from '../../sim/commands/raft.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import type { AdminRequest } from '../../tikv/raftstore/admin-command.ts';
 import { keyOfBound } from '../../tikv/raftstore/key-space.ts';
 import { printDuration } from '../syntax/print-duration.ts';
-import { count, listOf, missed, node, oneOf, region, splitKeys, store, whole } from './atoms.ts';
-import { describe, entry, type Table } from './table.ts';
+import { count, listOf, missed, node, oneOf, region, splitKeys, store, integer } from './atoms.ts';
+import { unionSpec, entry, type SpecTable } from './table.ts';
 
 /** The replica that receives the request. */
-interface Asked {
+interface AdminTarget {
   readonly node: NodeId;
   readonly region: RegionId;
 }
@@ -24,20 +24,20 @@ const change = v.strictObject({
   store,
 });
 
-const admin = describe<AdminRequest, Asked>(
+const admin = unionSpec<AdminRequest, AdminTarget>(
   {
     'compact-log': entry(
-      { index: v.nullable(whole(1, Number.MAX_SAFE_INTEGER)) },
-      ({ index }, at: Asked) =>
+      { index: v.nullable(integer(1, Number.MAX_SAFE_INTEGER)) },
+      ({ index }, at: AdminTarget) =>
         `compact r${at.region}${index === null ? '' : ` ${index}`} at ${at.node}`,
     ),
     'transfer-leader': entry(
       { to: store },
-      ({ to }, at: Asked) => `transfer-leader r${at.region} s${to} at ${at.node}`,
+      ({ to }, at: AdminTarget) => `transfer-leader r${at.region} s${to} at ${at.node}`,
     ),
     'change-peer': entry(
       { changes: listOf(change, STORE_NUMBER_MAX) },
-      ({ changes }, at: Asked) => {
+      ({ changes }, at: AdminTarget) => {
         const [first] = changes;
         if (first === undefined) return `joint r${at.region} leave at ${at.node}`;
         if (changes.length === 1 && first.do !== 'join')
@@ -48,7 +48,7 @@ const admin = describe<AdminRequest, Asked>(
     ),
     split: entry(
       { policy: oneOf(['usekey', 'scan', 'approximate']), keys: splitKeys },
-      (request, at: Asked) => {
+      (request, at: AdminTarget) => {
         const keys = request.keys.map((bound) => keyOfBound(bound));
         const txn = keys.some((key) => key?.space === 'txn') ? ' --space txn' : '';
         const words = keys.map((key) => ` ${wordOf(key?.key ?? '')}`).join('');
@@ -57,14 +57,14 @@ const admin = describe<AdminRequest, Asked>(
     ),
     'consistency-check': entry(
       {},
-      (_, at: Asked) => `consistency-check r${at.region} at ${at.node}`,
+      (_, at: AdminTarget) => `consistency-check r${at.region} at ${at.node}`,
     ),
-    'request-snapshot': entry({}, (_, at: Asked) => `snapshot ${at.node} r${at.region}`),
+    'request-snapshot': entry({}, (_, at: AdminTarget) => `snapshot ${at.node} r${at.region}`),
   },
   () => t('is not a request that a replica knows'),
 );
 
-export const raft: Table<Command, RaftCommand['type']> = {
+export const raft: SpecTable<Command, ReplicaCommand['type']> = {
   campaign: entry({ node, region }, (command) => `campaign ${command.node} r${command.region}`),
   admin: entry({ node, region, request: admin.schema }, (command) =>
     admin.line(command.request, command),

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { replay } from '../../sim/replay.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
-import type { Lab } from '../lab.ts';
+import type { ClusterLab } from '../lab.ts';
 import { printCommand } from './print-command.ts';
 import { clusterProblem, readRecording } from '../recording/recording-format.ts';
 
@@ -13,7 +13,7 @@ const ready = ["wait until {leader('r1')}", 'wait 300ms'];
 const repeated = (count: number, word: (i: number) => string): string =>
   Array.from({ length: count }, (_, i) => word(i)).join(' ');
 
-async function expectReadBack(lab: Lab): Promise<void> {
+async function expectReadBack(lab: ClusterLab): Promise<void> {
   const read = readRecording(lab.export());
   if (!read.ok) expect.fail(read.reason);
   expect(read.recording).toEqual(lab.conductor.recording());

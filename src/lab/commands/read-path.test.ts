@@ -1,11 +1,11 @@
 // Tests each read path: it is chosen in the console line, used by the store, and recorded on the operation.
 
 import { expect, test } from 'vitest';
-import type { Lab } from '../lab.ts';
+import type { ClusterLab } from '../lab.ts';
 import { printCommand } from './print-command.ts';
-import { startInMemory } from '../in-memory.ts';
+import { startInMemory } from '../in-memory/in-memory.ts';
 
-async function newLab(): Promise<Lab> {
+async function newLab(): Promise<ClusterLab> {
   const lab = await startInMemory();
   await lab.run("until leader('r1')");
   await lab.run('wait 2s');

@@ -10,8 +10,8 @@ import { SEED_MAX } from '../../sim/recording.ts';
 import { changeableSettings } from '../../tikv/changeable-settings.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
 import { WRITABLE_RULES } from '../../tikv/node/writable-rules.ts';
-import { missed, whole } from './atoms.ts';
-import { entry, type Table } from './table.ts';
+import { missed, integer } from './atoms.ts';
+import { entry, type SpecTable } from './table.ts';
 
 export const rule = v.pipe(
   v.string(() => t('must name a rule')),
@@ -21,9 +21,9 @@ export const rule = v.pipe(
   ),
 );
 
-export const edition = whole(FIRST_EDITION, NEWEST_EDITION);
+export const edition = integer(FIRST_EDITION, NEWEST_EDITION);
 
-export const settings: Table<Command, SettingsCommand['type']> = {
+export const settings: SpecTable<Command, SettingsCommand['type']> = {
   mutate: entry(
     { rule, on: v.boolean(), missed },
     (command) => `mutate ${command.rule.replace(/^mut:/, '')} ${command.on ? 'on' : 'off'}`,
@@ -52,7 +52,7 @@ export const settings: Table<Command, SettingsCommand['type']> = {
     },
     ({ name, value }) => `config set ${name} ${value}`,
   ),
-  reseed: entry({ seed: whole(0, SEED_MAX), missed }, ({ seed }) => `reseed ${seed}`),
+  reseed: entry({ seed: integer(0, SEED_MAX), missed }, ({ seed }) => `reseed ${seed}`),
   // Loom issues this command itself and the console has no verb for it, so it is printed as a comment.
   upgrade: entry({ edition, missed }, (command) => `# upgrade to edition ${command.edition}`),
 };

@@ -5,24 +5,24 @@ import { expect, test } from 'vitest';
 import type { Command } from '../../sim/command.ts';
 import type { AdminRequest } from '../../tikv/raftstore/admin-command.ts';
 import { node } from './atoms.ts';
-import { describe, entry, type Table } from './table.ts';
+import { unionSpec, entry, type SpecTable } from './table.ts';
 
 const keys = v.array(v.string());
 const policy = v.picklist(['usekey', 'scan', 'approximate']);
 
 test('an incomplete entry does not compile', () => {
-  const whole: Table<AdminRequest, 'split'> = { split: entry({ policy, keys }, () => 'split') };
+  const whole: SpecTable<AdminRequest, 'split'> = { split: entry({ policy, keys }, () => 'split') };
   // @ts-expect-error -- a type is missing
-  const noType: Table<AdminRequest, 'split' | 'compact-log'> = whole;
-  const noField: Table<AdminRequest, 'split'> = {
+  const noType: SpecTable<AdminRequest, 'split' | 'compact-log'> = whole;
+  const noField: SpecTable<AdminRequest, 'split'> = {
     // @ts-expect-error -- the field `keys` is missing
     split: entry({ policy }, () => 'split'),
   };
-  const noOptional: Table<Command, 'restart'> = {
+  const noOptional: SpecTable<Command, 'restart'> = {
     // @ts-expect-error -- the field `missed` is missing, which a command need not have
     restart: entry({ node }, () => 'restart'),
   };
-  const noValue: Table<AdminRequest, 'split'> = {
+  const noValue: SpecTable<AdminRequest, 'split'> = {
     // @ts-expect-error -- there are other policies
     split: entry({ policy: v.picklist(['usekey']), keys }, () => 'split'),
   };
@@ -30,7 +30,7 @@ test('an incomplete entry does not compile', () => {
 });
 
 test('a union reads its types and no others', () => {
-  const { schema, line } = describe<{ type: 'a'; n: number } | { type: 'b' }>(
+  const { schema, line } = unionSpec<{ type: 'a'; n: number } | { type: 'b' }>(
     {
       a: entry({ n: v.number() }, ({ n }) => `a ${n}`),
       b: entry({}, () => 'b'),

@@ -16,22 +16,22 @@ type FieldsOf<Union extends Typed, Type> = Union extends Typed
   : never;
 
 type Frozen<T> = { readonly [Name in keyof T]: Frozen<T[Name]> };
-type Whole<T> = { readonly [Name in keyof T]-?: Whole<T[Name]> };
+type DeepRequired<T> = { readonly [Name in keyof T]-?: DeepRequired<T[Name]> };
 
 /** `Context` is the data that the line needs from the enclosing command. */
-export interface Entry<Fields, Around = unknown, All = Whole<Fields>> {
+export interface CommandSpec<Fields, Around = unknown, All = DeepRequired<Fields>> {
   readonly fields: v.ObjectEntries;
-  readonly line: (command: Fields & Typed, around: Around) => string;
+  readonly line: (command: Fields & Typed, context: Around) => string;
   /** Never set. It exists only so that the compiler rejects an entry that omits an optional field. */
   readonly all?: All;
 }
 
-export type Table<
+export type SpecTable<
   Union extends Typed,
   Type extends Union['type'] = Union['type'],
   Around = unknown,
 > = {
-  readonly [Each in Type]: Entry<FieldsOf<Union, Each>, Around>;
+  readonly [Each in Type]: CommandSpec<FieldsOf<Union, Each>, Around>;
 };
 
 type Read<Fields extends v.ObjectEntries> = Frozen<
@@ -41,21 +41,21 @@ type Read<Fields extends v.ObjectEntries> = Frozen<
 /** Creates a table entry from the schemas of the stored fields and a function that prints the line. */
 export const entry = <Fields extends v.ObjectEntries, Around = unknown>(
   fields: Fields,
-  line: (command: Read<Fields> & Typed, around: Around) => string,
-): Entry<Read<Fields>, Around> => ({ fields, line });
+  line: (command: Read<Fields> & Typed, context: Around) => string,
+): CommandSpec<Read<Fields>, Around> => ({ fields, line });
 
 /** The schema and line printer for a whole union. */
-export interface Described<Union, Around = unknown> {
+export interface UnionSpec<Union, Around = unknown> {
   readonly schema: v.GenericSchema<unknown, Union>;
-  readonly line: (command: Union, around: Around) => string;
+  readonly line: (command: Union, context: Around) => string;
 }
 
 /** Combines a table's entries. `unknownType` builds the error for a type that is not in the table. */
-export function describe<Union extends Typed, Around = unknown>(
-  table: Table<Union, Union['type'], Around>,
-  stranger: () => string,
-): Described<Union, Around> {
-  type Any = Entry<never, Around, unknown>;
+export function unionSpec<Union extends Typed, Around = unknown>(
+  table: SpecTable<Union, Union['type'], Around>,
+  unknownType: () => string,
+): UnionSpec<Union, Around> {
+  type Any = CommandSpec<never, Around, unknown>;
   const entries = new Map(Object.entries(table as Readonly<Record<string, Any>>));
   const schemas = new Map(
     [...entries].map(([type, { fields }]) => [
@@ -63,12 +63,12 @@ export function describe<Union extends Typed, Around = unknown>(
       v.strictObject({ type: v.literal(type), ...fields }),
     ]),
   );
-  const none = v.looseObject({ type: v.never(stranger) }, () =>
+  const none = v.looseObject({ type: v.never(unknownType) }, () =>
     t('must be a record with a `type`'),
   );
   const schemaOf = (given: unknown) => schemas.get((given as Partial<Typed> | null)?.type ?? '');
   return {
     schema: v.lazy((given) => schemaOf(given) ?? none) as v.GenericSchema<unknown, Union>,
-    line: (command, around) => entries.get(command.type)?.line(command as never, around) ?? '',
+    line: (command, context) => entries.get(command.type)?.line(command as never, context) ?? '',
   };
 }

@@ -3,18 +3,18 @@ import { equalPlain } from '../../base/plain.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { replay } from '../../sim/replay.ts';
 import { runAll } from '../../testing/harness/drivers/lab-of.ts';
-import type { Lab } from '../lab.ts';
+import type { ClusterLab } from '../lab.ts';
 import { printCommand } from './print-command.ts';
-import { startInMemory } from '../in-memory.ts';
+import { startInMemory } from '../in-memory/in-memory.ts';
 
-async function newLab(): Promise<Lab> {
+async function newLab(): Promise<ClusterLab> {
   const lab = await startInMemory({ seed: 7 });
   await lab.run('wait 3s');
   return lab;
 }
 
 /** Returns the state that faults change. */
-function standing({ world }: Lab): unknown {
+function faultState({ world }: ClusterLab): unknown {
   const links = Object.values(world.links).map(({ from, to, cut, latency, jitter, changed }) => {
     return { from, to, cut, latency, jitter, changed };
   });
@@ -40,11 +40,11 @@ test.each([
   ['config set client.lease-reads true', null],
 ])('undo reverts %s with recorded commands', async (line, back) => {
   const lab = await newLab();
-  const before = standing(lab);
+  const before = faultState(lab);
   expect(await lab.run(line)).toMatchObject({ ok: true });
-  expect(equalPlain(standing(lab), before)).toBe(false);
+  expect(equalPlain(faultState(lab), before)).toBe(false);
   expect(await lab.run('undo')).toMatchObject({ ok: true, kind: 'text' });
-  expect(standing(lab)).toEqual(before);
+  expect(faultState(lab)).toEqual(before);
   const { commands } = lab.conductor.recording();
   const given = commands.slice(1).map(({ command }) => printCommand(command));
   expect(given.length).toBeGreaterThan(0);

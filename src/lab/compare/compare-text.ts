@@ -3,16 +3,16 @@
 import { t } from '../../language/translate.ts';
 import { duration, listed, shown } from '../../projections/state/format.ts';
 import type { CommitPath } from '../../tikv/client/request.ts';
-import type { ComparedWay, Comparison } from './compare.ts';
+import type { ProtocolRun, Comparison } from './compare.ts';
 
-export const WAYS: Readonly<Record<CommitPath, () => string>> = {
+export const PROTOCOL_NAMES: Readonly<Record<CommitPath, () => string>> = {
   '2pc': () => t('Two-phase commit'),
   async: () => t('Async commit'),
   '1pc': () => t('One-phase commit'),
 };
 
 /** Counts the sequential round trips until the client learns, or would have learned, that it committed. */
-export const roundTrips = ({ trace }: ComparedWay): number =>
+export const roundTrips = ({ trace }: ProtocolRun): number =>
   trace.spans.filter(({ isDeciding, kind }) => isDeciding && kind !== 'wait').length;
 
 /** The output of the `compare` command. */
@@ -25,9 +25,9 @@ export function comparisonText({ transfer, ways }: Comparison): string {
   return [head, ...ways.map(wayLine)].join('\n');
 }
 
-function wayLine(way: ComparedWay): string {
+function wayLine(way: ProtocolRun): string {
   const { trace, reader } = way;
-  const protocol = WAYS[way.path]();
+  const protocol = PROTOCOL_NAMES[way.path]();
   if (reader === null)
     return t('{protocol}: {trips, plural, one {# round trip} other {# round trips}}, {time}', {
       protocol,

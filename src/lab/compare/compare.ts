@@ -30,7 +30,7 @@ export interface TransferToCompare {
   readonly kill: boolean;
 }
 
-export interface ComparedWay {
+export interface ProtocolRun {
   readonly path: CommitPath;
   /** Both accounts, the primary first. */
   readonly keys: readonly Bytes[];
@@ -38,11 +38,11 @@ export interface ComparedWay {
   readonly trace: Trace;
   /** From here on the transfer can no longer fail. */
   readonly committedAt: Micros;
-  readonly reader: Reader | null;
+  readonly reader: FollowUpRead | null;
 }
 
 /** The values that a second client read, and how long the read took. */
-export interface Reader {
+export interface FollowUpRead {
   readonly took: Micros;
   readonly pairs: readonly (readonly [key: Bytes, value: Bytes])[];
 }
@@ -51,7 +51,7 @@ export interface Comparison {
   readonly transfer: TransferToCompare;
   /** The one-way latency of every link. */
   readonly latency: Micros;
-  readonly ways: readonly ComparedWay[];
+  readonly ways: readonly ProtocolRun[];
 }
 
 const PATHS: readonly CommitPath[] = ['2pc', 'async', '1pc'];
@@ -62,8 +62,8 @@ const MODES: Readonly<Record<CommitPath, TxnMode>> = {
 };
 const SEED = 3;
 /** Longer than any election and any wait for a lock. */
-const PATIENCE: Micros = 60_000_000;
-const CALM: Micros = 1_000_000;
+const TIMEOUT: Micros = 60_000_000;
+const SETTLE_TIME: Micros = 1_000_000;
 
 /** Thrown when the settings keep the transfer from finishing, because no leader is elected or everything times out. */
 class Stuck extends Error {
@@ -82,9 +82,9 @@ export async function compareTransfer(
     'disk.fsync-jitter': 0,
     'client.lease-reads': true,
   };
-  const ways: ComparedWay[] = [];
+  const ways: ProtocolRun[] = [];
   try {
-    for (const path of PATHS) ways.push(await playWay(same, transfer, path));
+    for (const path of PATHS) ways.push(await runProtocol(same, transfer, path));
   } catch (error) {
     if (!(error instanceof Stuck)) throw error;
     return t(
@@ -94,11 +94,11 @@ export async function compareTransfer(
   return { transfer, latency: settings['network.latency'] * 1000, ways };
 }
 
-async function playWay(
+async function runProtocol(
   settings: Settings,
   { amount, from, to, kill }: TransferToCompare,
   path: CommitPath,
-): Promise<ComparedWay> {
+): Promise<ProtocolRun> {
   const run = await Run.start(settings);
   const balance = Math.max(100, amount);
   const both = [from, to].toSorted();
@@ -116,20 +116,20 @@ async function playWay(
   await run.ask('c1', { type: 'begin', name: 'A', ...MODES[path] });
   await run.ask('c1', { type: 'read', keys: both, at: null });
   const commit = await write('A', [balance - amount, balance + amount]);
-  await run.pass(CALM);
+  await run.pass(SETTLE_TIME);
 
   const begun = run.records.length;
   const op = await run.give({ type: 'request', client: 'c1', request: commit });
   await run.until(() => isDecided(run.records.slice(begun), path, both));
   const committedAt = run.now;
-  let reader: Reader | null = null;
+  let reader: FollowUpRead | null = null;
   if (kill) {
     await run.give({ type: 'kill', node: 'c1' });
     const found = await run.ask('c2', { type: 'read', keys: both, at: null });
     reader = { took: run.now - committedAt, pairs: found.type === 'read' ? found.pairs : [] };
   } else {
     await run.result(op);
-    await run.pass(CALM);
+    await run.pass(SETTLE_TIME);
   }
   return { path, keys: both, trace: run.trace(op), committedAt, reader };
 }
@@ -171,14 +171,14 @@ class Run {
   }
 
   async until(holds: () => boolean): Promise<void> {
-    const isMet = holds() || (await this.#conductor.advance(this.now + PATIENCE, holds));
+    const isMet = holds() || (await this.#conductor.advance(this.now + TIMEOUT, holds));
     if (!isMet) throw new Stuck();
   }
 
   async give(command: Command): Promise<number> {
-    const given = await this.#conductor.give(command);
-    if (!given.ok) throw new Stuck();
-    return given.op ?? 0;
+    const issued = await this.#conductor.give(command);
+    if (!issued.ok) throw new Stuck();
+    return issued.op ?? 0;
   }
 
   async split(key: Bytes): Promise<void> {
@@ -187,7 +187,7 @@ class Run {
     await this.until(() =>
       this.records.some(({ event }) => event.type === 'raftstore/region-split'),
     );
-    await this.pass(3 * CALM);
+    await this.pass(3 * SETTLE_TIME);
   }
 
   async ask(client: NodeId, request: ClientRequest): Promise<ClientResult> {

@@ -2,7 +2,7 @@
 // and scanned only once per predicate.
 
 import { isTrue } from '../../base/expression-interpreter.ts';
-import type { Predicate, Value } from '../../base/expression.ts';
+import type { PredicateArg, Value } from '../../base/expression.ts';
 import { countWhile } from '../../base/sorted.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 
@@ -145,7 +145,7 @@ export class JournalTail {
   }
 
   /** The events of a type that match. Without a predicate, this covers all that ever happened. */
-  matches(type: string, predicate: Predicate | null): Matches {
+  matches(type: string, predicate: PredicateArg | null): Matches {
     const ofType = this.#byType.get(type);
     if (ofType === undefined) return { count: 0, first: null, last: null };
     if (predicate === null)
@@ -168,7 +168,7 @@ export class JournalTail {
   }
 
   /** Caches the scan of a predicate that depends only on the event, so that it runs once per event. */
-  #scanOf(predicate: Predicate, type: string): Scan {
+  #scanOf(predicate: PredicateArg, type: string): Scan {
     const scans = this.#scans.get(predicate.site) ?? new Map<string, Scan>();
     this.#scans.set(predicate.site, scans);
     const scan = scans.get(type) ?? newScan();

@@ -7,14 +7,14 @@ import {
   heldLocks,
   lockedKeys,
   txnState,
-  type HeldKey,
+  type LockedKey,
 } from '../../projections/topics/transactions/transaction.ts';
-import { storeOfKey } from '../../projections/topics/transactions/key-home.ts';
+import { storeOfKey } from '../../projections/topics/transactions/key-lookup.ts';
 import {
-  placeOf,
+  tsPosition,
   versionsOn,
   type KeyVersions,
-  type Transaction,
+  type TrackedTxn,
 } from '../../projections/state/mvcc.ts';
 import type { World } from '../../projections/state/world.ts';
 
@@ -29,7 +29,7 @@ export function txnView(world: World, name: CallArgument | undefined): Value {
 export const txnViews = (world: World): Value =>
   world.transactions.list.map((txn) => viewOf(world, txn));
 
-function viewOf(world: World, txn: Transaction): Value {
+function viewOf(world: World, txn: TrackedTxn): Value {
   const { name, client, startTs, commitTs, path, primary, buffer, waits, conflict } = txn;
   const nameAt = (ts: number | 'max' | undefined): string | null =>
     world.transactions.list.findLast((each) => each.startTs === ts)?.name ?? null;
@@ -61,7 +61,7 @@ export function lockView(world: World, key: CallArgument | undefined): Value {
 
 export const lockViews = (world: World): Value => heldLocks(world).map(heldView);
 
-const heldView = ({ key, region, lock, txn, isExpired, waiting }: HeldKey): Value => ({
+const heldView = ({ key, region, lock, txn, isExpired, waiting }: LockedKey): Value => ({
   key: textOf(key),
   region,
   txn: txn?.name ?? null,
@@ -79,7 +79,7 @@ export const versionViews = (world: World, key: CallArgument | undefined): Value
 export function positionView(world: World, ts: CallArgument | undefined): Value {
   if (typeof ts !== 'number')
     throw new BadArgument(t("Give a timestamp, such as position(txn('A').commitTs)."));
-  const place = placeOf(world.transactions, ts);
+  const place = tsPosition(world.transactions, ts);
   return place === null ? null : Math.floor(place);
 }
 

@@ -3,7 +3,7 @@
 
 import { assertNever } from '../../base/assert.ts';
 import { closestWord } from '../../base/closest-word.ts';
-import type { Argument, Expression } from '../../base/expression.ts';
+import type { ArgumentNode, Expression } from '../../base/expression.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { series, suggestion } from '../../projections/state/format.ts';
 import { MATH_FUNCTIONS } from './math-functions.ts';
@@ -88,7 +88,7 @@ class Walk {
   }
 
   /** `item` is the shape of a predicate's parameter. */
-  #arguments(args: readonly Argument[], item: Shape, scope: Scope): Shape[] {
+  #arguments(args: readonly ArgumentNode[], item: Shape, scope: Scope): Shape[] {
     return args.map((each) =>
       each.type === 'arrow'
         ? this.shape(each.body, new Map(scope).set(each.parameter, item))
@@ -106,7 +106,7 @@ class Walk {
       : (FUNCTION_SHAPES[name] ?? null);
   }
 
-  #event(type: Argument | undefined): Shape {
+  #event(type: ArgumentNode | undefined): Shape {
     if (type?.type !== 'literal' || typeof type.value !== 'string') return null;
     if (Object.hasOwn(EVENT_SHAPES, type.value))
       return either({ node: 0, n: 0, t: 0 }, EVENT_SHAPES[type.value] ?? null);

@@ -1,18 +1,18 @@
 // The fields of manual/conditions.md, each in a state in which it differs from its neighbors.
 
 import { expect, test } from 'vitest';
-import { labAfter, type Lab } from '../../testing/harness/drivers/lab-after.ts';
+import { labAfter, type ClusterLab } from '../../testing/harness/drivers/lab-after.ts';
 import { runAll } from '../../testing/harness/drivers/lab-of.ts';
 
 const STEADY = { 'network.latency': 20, 'network.jitter': 0, 'disk.fsync-jitter': 0 };
 
 /** The lines begin at 2700 ms. S1 leads in term 6, and its empty entry has index 6. */
-const after = (lines: string, settings: Parameters<typeof labAfter>[2] = {}): Promise<Lab> =>
+const after = (lines: string, settings: Parameters<typeof labAfter>[2] = {}): Promise<ClusterLab> =>
   labAfter(lines.split('; '), [], { ...STEADY, ...settings });
 
-const run = (lab: Lab, lines: string): Promise<void> => runAll(lab, lines.split('; '));
+const run = (lab: ClusterLab, lines: string): Promise<void> => runAll(lab, lines.split('; '));
 
-function expectValues(lab: Lab, values: Record<string, unknown>): void {
+function expectValues(lab: ClusterLab, values: Record<string, unknown>): void {
   for (const [text, value] of Object.entries(values))
     expect.soft(lab.evaluate(text), text).toMatchObject({ value });
 }

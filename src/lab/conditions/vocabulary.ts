@@ -8,12 +8,12 @@ import {
   BadArgument,
   isPredicate,
   type CallArgument,
-  type Predicate,
+  type PredicateArg,
   type Value,
   type Vocabulary,
   type VocabularyFunction,
 } from '../../base/expression.ts';
-import { remembering } from '../../base/remember.ts';
+import { memoizeByText } from '../../base/memoize.ts';
 import { inEnglish, paragraph, t } from '../../language/translate.ts';
 import { series } from '../../projections/state/format.ts';
 import type { ClientRequest, ClientResult } from '../../tikv/client/request.ts';
@@ -32,10 +32,10 @@ import {
   operation,
   replicasOf,
   storesOf,
-} from '../../projections/topics/cluster/questions.ts';
+} from '../../projections/topics/cluster/selectors.ts';
 import type { Flight } from '../../projections/state/messages.ts';
 import type { Replica } from '../../projections/state/raft.ts';
-import { isSettled } from '../../projections/topics/clients/standing.ts';
+import { isSettled } from '../../projections/topics/clients/client-status.ts';
 import type { World } from '../../projections/state/world.ts';
 import { whyWords } from '../../projections/topics/clients/failure-words.ts';
 import type { OperatorState } from '../../projections/state/pd.ts';
@@ -55,7 +55,7 @@ import {
 } from './txn-vocabulary.ts';
 
 /** The state against which a condition is evaluated. */
-export interface Seen {
+export interface ConditionContext {
   readonly world: World;
   readonly journal: JournalTail;
   /** The edition that a script named. The default is the newest. */
@@ -63,16 +63,16 @@ export interface Seen {
   now(): Micros;
 }
 
-export function vocabularyOf(seen: Seen): Vocabulary {
+export function vocabularyOf(context: ConditionContext): Vocabulary {
   return {
-    names: { now: () => seen.now() / 1000 },
-    functions: Object.assign(stateFunctions(seen), MATH_FUNCTIONS, journalFunctions(seen)),
+    names: { now: () => context.now() / 1000 },
+    functions: Object.assign(stateFunctions(context), MATH_FUNCTIONS, journalFunctions(context)),
   };
 }
 
 type Call = (args: readonly CallArgument[]) => Value;
 
-const arityOf = remembering((usage) => {
+const arityOf = memoizeByText((usage) => {
   const names = usage.match(/[[\w]+(?=[\],)])/g) ?? [];
   return { min: names.filter((name) => !name.startsWith('[')).length, max: names.length };
 });
@@ -83,13 +83,13 @@ const fn = (usage: string, call: Call): VocabularyFunction => {
   return { usage, min, max, call };
 };
 
-function stateFunctions(seen: Seen): Record<string, VocabularyFunction> {
-  const { world } = seen;
+function stateFunctions(context: ConditionContext): Record<string, VocabularyFunction> {
+  const { world } = context;
   const store = (given: CallArgument | undefined) => nodeId(world, given, 'store');
   return {
-    region: fn('region(id)', ([id]) => regionView(seen, regionId(id))),
+    region: fn('region(id)', ([id]) => regionView(context, regionId(id))),
     regions: fn('regions()', () =>
-      Object.keys(world.regions).map((id) => regionView(seen, Number(id))),
+      Object.keys(world.regions).map((id) => regionView(context, Number(id))),
     ),
     store: fn('store(id)', ([id]) => storeView(world, store(id))),
     stores: fn('stores()', () => storesOf(world).map((each) => storeView(world, each))),
@@ -144,10 +144,10 @@ const messageView = (flight: Flight): Value => {
   return { id, from, to, kind, label, region, term, entries: beads };
 };
 
-function journalFunctions({ journal }: Seen): Record<string, VocabularyFunction> {
+function journalFunctions({ journal }: ConditionContext): Record<string, VocabularyFunction> {
   const overJournal = (
     name: string,
-    call: (type: string, predicate: Predicate | null) => Value,
+    call: (type: string, predicate: PredicateArg | null) => Value,
   ): VocabularyFunction => ({
     usage: `${name}('chapter/event', e => …)`,
     min: 1,
@@ -186,7 +186,7 @@ function othersOf(journal: JournalTail, type: Value): { text: string; value: str
     : { text: t('All that happened of {chapter}', { chapter }), value: series(others.toSorted()) };
 }
 
-const regionNumber = remembering((text) => Number(/^r?(\d+)$/i.exec(text)?.[1] ?? NaN));
+const regionNumber = memoizeByText((text) => Number(/^r?(\d+)$/i.exec(text)?.[1] ?? NaN));
 
 function regionId(value: CallArgument | undefined, otherwise?: number): number {
   if (value === undefined && otherwise !== undefined) return otherwise;
@@ -254,7 +254,7 @@ function isGhost(world: World, { store, region }: Replica): boolean {
   return isGone && !world.regions[region]?.region.peers.some(({ storeId }) => storeId === id);
 }
 
-function regionView({ world, edition = Infinity }: Seen, id: number): Value {
+function regionView({ world, edition = Infinity }: ConditionContext, id: number): Value {
   const state = world.regions[id];
   if (state === undefined) return null;
   const leader = leaderOf(world, id);

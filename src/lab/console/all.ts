@@ -3,7 +3,7 @@
 import { closestWord } from '../../base/closest-word.ts';
 import { clipped, escapeControls } from '../../base/printable.ts';
 import { paragraph, t } from '../../language/translate.ts';
-import { leaderOf } from '../../projections/topics/cluster/questions.ts';
+import { leaderOf } from '../../projections/topics/cluster/selectors.ts';
 import { series } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 import { DATA_VERBS, TXN_VERBS } from '../verbs/clients.ts';
@@ -18,22 +18,22 @@ import { MEMBER_VERBS } from '../verbs/pd-members.ts';
 import { UNSAFE } from '../verbs/pd-recovery.ts';
 import { PD_VERBS } from '../verbs/pd.ts';
 import { CALLS, OUTSIDE } from '../verbs/program.ts';
-import { OPERATION_HISTORY, RAFT_LOOK_VERBS } from '../verbs/raft-looks.ts';
+import { OPERATION_HISTORY, RAFT_QUERY_VERBS } from '../verbs/raft-queries.ts';
 import { HELP, TIME_VERBS } from '../verbs/time.ts';
-import { LOOK_VERBS } from '../verbs/transactions.ts';
+import { TXN_QUERY_VERBS } from '../verbs/transactions.ts';
 import { TRY } from '../verbs/try.ts';
 import type { Verb } from '../verbs/verb.ts';
 import { WHAT_IF } from '../verbs/what-if.ts';
 import { WHY_VERBS } from '../verbs/why.ts';
 import { adviceLimit, mayAdvise } from '../../projections/topics/wording/advice.ts';
-import { foulWords } from '../commands/allowance.ts';
+import { allowanceWords } from '../commands/allowance.ts';
 
 const FAMILIES: readonly (readonly [title: () => string, verbs: readonly Verb[]])[] = [
   [() => t('Data'), [...DATA_VERBS, ...LOAD_VERBS, OUTSIDE, CALLS, OPERATION_HISTORY]],
-  [() => t('Transactions'), [...TXN_VERBS, ...LOOK_VERBS]],
+  [() => t('Transactions'), [...TXN_VERBS, ...TXN_QUERY_VERBS]],
   [() => t('Nodes'), NODE_VERBS],
   [() => t('PD'), [...PD_VERBS, ...MEMBER_VERBS, UNSAFE]],
-  [() => t('Regions and Raft'), [...RAFT_VERBS, ...SETTING_VERBS, ...RAFT_LOOK_VERBS]],
+  [() => t('Regions and Raft'), [...RAFT_VERBS, ...SETTING_VERBS, ...RAFT_QUERY_VERBS]],
   [() => t('Network'), NETWORK_VERBS],
   [() => t('Messages in flight'), MESSAGE_VERBS],
   [() => t('Time'), TIME_VERBS],
@@ -70,7 +70,7 @@ export function whyVerbForbidden(verb: string, words: readonly string[] = []): s
   if (limit === null || mayAdvise(verb)) return null;
   const { isFree, mixed } = verbOf(verb) ?? {};
   const mayLook = mixed && !words.some((word) => mixed.changes.includes(word.toLowerCase()));
-  return isFree || mayLook ? null : foulWords({ kind: 'verb-not-allowed', verb }, limit);
+  return isFree || mayLook ? null : allowanceWords({ kind: 'verb-not-allowed', verb }, limit);
 }
 
 const isAdvised = ([verb = '', ...words]: readonly string[]): boolean =>
@@ -97,7 +97,7 @@ export function advised(verb: NamedVerb): NamedVerb | null {
 const LONGEST = 24;
 
 /** Maps other tools' command names to Loom's. */
-const MEANT: ReadonlyMap<string, string> = new Map([
+const SYNONYMS: ReadonlyMap<string, string> = new Map([
   ...['write', 'save', 'insert', 'update'].map((word) => [word, 'put'] as const),
   ...['read', 'select'].map((word) => [word, 'get'] as const),
   ...['crash', 'shutdown', 'poweroff'].map((word) => [word, 'kill'] as const),
@@ -118,7 +118,7 @@ export function unknownWord(word: string): string {
     return t(
       'Loom has no `cluster` command. Its counterparts of TiUP’s scale-out, scale-in, stop and start are `join`, `store delete`, `kill` and `restart`.',
     );
-  const near = MEANT.get(word.toLowerCase()) ?? closestWord(word, VERBS.flatMap(wordsOf));
+  const near = SYNONYMS.get(word.toLowerCase()) ?? closestWord(word, VERBS.flatMap(wordsOf));
   const meant =
     near === null || whyVerbForbidden(verbOf(near)?.word ?? near) !== null
       ? t('Type `help` to see all commands.')

@@ -4,10 +4,10 @@ import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import type { World } from '../../projections/state/world.ts';
 import { completions } from './completions.ts';
 import { readLine } from './console.ts';
-import type { Lab } from '../lab.ts';
+import type { ClusterLab } from '../lab.ts';
 import { exampleNow, VERBS } from './all.ts';
 
-let lab: Lab;
+let lab: ClusterLab;
 let world: World;
 
 beforeAll(async () => {

@@ -3,28 +3,28 @@
 
 import { t } from '../../language/translate.ts';
 import { settingDescription } from '../../projections/topics/cluster/setting-words.ts';
-import { versionsNow } from '../../projections/topics/transactions/key-home.ts';
+import { versionsNow } from '../../projections/topics/transactions/key-lookup.ts';
 import { SETTINGS, type SettingName } from '../../tikv/config.ts';
 import type { NodeId, NodeKind, RegionId } from '../../tikv/ids.ts';
 import { RULE_NAMES } from '../../sim/broken-rules.ts';
 import type { NodeState } from '../../projections/state/cluster.ts';
-import { leaderOf, openOperations } from '../../projections/topics/cluster/questions.ts';
+import { leaderOf, openOperations } from '../../projections/topics/cluster/selectors.ts';
 import { requestWords } from '../../projections/topics/clients/request-words.ts';
 import { nodeName, series, shown } from '../../projections/state/format.ts';
 import { brokenWords } from '../../projections/topics/rules/mutation-words.ts';
 import { ruleWords } from '../../projections/topics/rules/rule-words.ts';
-import type { Transaction } from '../../projections/state/mvcc.ts';
+import type { TrackedTxn } from '../../projections/state/mvcc.ts';
 import type { World } from '../../projections/state/world.ts';
-import { takeClient, withoutTools } from './console.ts';
+import { readClientPrefix, withoutTools } from './console.ts';
 import { eventWords, expressionWords, fieldWords } from '../conditions/expression-words.ts';
-import { Args, type Names } from '../syntax/line-args.ts';
-import { wordOf } from '../../projections/topics/wording/line-word.ts';
+import { Args, type ConsoleNames } from '../syntax/line-args.ts';
+import { wordOf } from '../../projections/topics/wording/console-word.ts';
 import { messageLabel } from '../../projections/topics/network/message-label.ts';
 import { LineProblem, readWords, type Token } from '../syntax/line-tokens.ts';
-import { EndOfLine, type Want } from '../syntax/line-wants.ts';
+import { EndOfLine, type ArgSlot } from '../syntax/argument-slot.ts';
 import { advisedGroups, verbOf } from './all.ts';
-import { namesIn } from './world-names.ts';
-import { KINDS } from '../verbs/network.ts';
+import { consoleNamesIn } from './world-names.ts';
+import { MESSAGE_KINDS } from '../verbs/network.ts';
 import { WORD_MEANINGS } from './word-meanings.ts';
 import { whyForbidden } from './forbidden.ts';
 import { adviceLimit } from '../../projections/topics/wording/advice.ts';
@@ -56,10 +56,10 @@ export function completions(line: string, cursor: number, world: World): Complet
   if (inBraces !== null) return expressionAt(inBraces[1] ?? '', cursor, world);
   // The word that is being typed. For `s1,s2|s`, only the part after the last separator.
   const typed = /[^\s]*$/.exec(before)?.[0] ?? '';
-  const wants = wantsAt(before.slice(0, before.length - typed.length), world);
-  const list = wants.some((want) => want.type === 'change' || ('many' in want && want.many));
+  const expected = expectedAt(before.slice(0, before.length - typed.length), world);
+  const list = expected.some((slot) => slot.type === 'change' || ('many' in slot && slot.many));
   const piece = list ? typed.replace(/^.*[,|]/, '') : typed.replace(/^(c\d+:)/i, '');
-  const words = wants.flatMap((want) => completionsOf(want, world, before));
+  const words = expected.flatMap((slot) => completionsOf(slot, world, before));
   const start = before.slice(0, cursor - piece.length);
   const options = distinct(words).filter(
     ({ text }) => fits(text, piece) && whyForbidden(world, { line: start + text }) === null,
@@ -87,37 +87,40 @@ function distinct(options: readonly Completion[]): Completion[] {
 }
 
 /** Returns the kinds of argument that may follow the text before the cursor. */
-export function wantsAt(before: string, world: World): Want[] {
-  const wants: Want[] = [];
+export function expectedAt(before: string, world: World): ArgSlot[] {
+  const expected: ArgSlot[] = [];
   try {
     const tokens: Token[] = [...readWords(withoutTools(before)).tokens];
     const names = namesOf(world);
-    const client = takeClient(tokens, names);
+    const client = readClientPrefix(tokens, names);
     const [word, ...rest] = tokens;
     if (word === undefined) return [{ type: 'verb' }];
     const verb = verbOf(word.text.toLowerCase());
     if (verb === null) return [];
-    verb.read(new Args(rest, { end: before.length, usage: verb.usage, names, wants }), client);
+    verb.read(
+      new Args(rest, { end: before.length, usage: verb.usage, names, wants: expected }),
+      client,
+    );
   } catch (thrown) {
     // A word before the cursor is invalid, so nothing can be predicted after it.
     if (thrown instanceof LineProblem) return [];
     if (!(thrown instanceof EndOfLine)) throw thrown;
   }
-  return withVerb(before, wants);
+  return withVerb(before, expected);
 }
 
 /** Attaches the verb, so that only nodes that it can act on are offered. */
-function withVerb(before: string, wants: readonly Want[]): Want[] {
+function withVerb(before: string, expected: readonly ArgSlot[]): ArgSlot[] {
   const word = verbOf(/^\s*(?:c\d+\s*:\s*)?(\S+)/i.exec(before)?.[1]?.toLowerCase() ?? '')?.word;
-  return wants.map((want) =>
-    want.type === 'node' && word !== undefined ? { ...want, word } : want,
+  return expected.map((slot) =>
+    slot.type === 'node' && word !== undefined ? { ...slot, word } : slot,
   );
 }
 
 /** Returns the names for parsing a line before it runs. An expression in braces resolves, unevaluated, to an arbitrary store. */
-export function namesOf(world: World): Names {
+export function namesOf(world: World): ConsoleNames {
   return {
-    ...namesIn(world),
+    ...consoleNamesIn(world),
     value: (expression) => {
       const region = Number(/^\s*leader\('?r?(\d+)'?\)\s*$/.exec(expression)?.[1] ?? 1);
       return { text: leaderOf(world, region)?.store ?? 's1' };
@@ -128,19 +131,19 @@ export function namesOf(world: World): Names {
 type Of = (world: World) => readonly Completion[];
 
 /** Returns the completions for one expected argument. `before` is the line up to that argument. */
-export function completionsOf(want: Want, world: World, before: string): readonly Completion[] {
-  switch (want.type) {
+export function completionsOf(slot: ArgSlot, world: World, before: string): readonly Completion[] {
+  switch (slot.type) {
     case 'words':
-      return want.words.map((text) => ({
+      return slot.words.map((text) => ({
         text,
-        means: want.means?.(text) ?? WORD_MEANINGS[text]?.() ?? '',
+        means: slot.means?.(text) ?? WORD_MEANINGS[text]?.() ?? '',
       }));
     case 'option':
       return [
-        { text: `--${want.name}`, means: WORD_MEANINGS[`--${want.name}`]?.() ?? t('an option') },
+        { text: `--${slot.name}`, means: WORD_MEANINGS[`--${slot.name}`]?.() ?? t('an option') },
       ];
     case 'node':
-      return nodesFor(want, world, before);
+      return nodesFor(slot, world, before);
     case 'change':
       return storeNodes(world).flatMap(({ id }) => [
         { text: `+${id}`, means: t('{store} becomes a voter', { store: nodeName(id) }) },
@@ -149,12 +152,12 @@ export function completionsOf(want: Want, world: World, before: string): readonl
     case 'free':
       return [];
     default:
-      return OPTIONS[want.type](world);
+      return OPTIONS[slot.type](world);
   }
 }
 
 const OPTIONS: Readonly<
-  Record<Exclude<Want['type'], 'words' | 'option' | 'node' | 'change' | 'free'>, Of>
+  Record<Exclude<ArgSlot['type'], 'words' | 'option' | 'node' | 'change' | 'free'>, Of>
 > = {
   region: (world) =>
     Object.values(world.regions).map(({ region }) => ({
@@ -168,7 +171,7 @@ const OPTIONS: Readonly<
   message: messageOptions,
   'message-kind': (world) => [
     { text: 'all', means: t('every message sent from now on') },
-    ...KINDS.map((text) => ({ text, means: kindMeans(text) })),
+    ...MESSAGE_KINDS.map((text) => ({ text, means: kindMeans(text) })),
     ...messageOptions(world),
   ],
   transaction: (world) =>
@@ -218,7 +221,7 @@ const hasCut = (world: World, node: NodeId): boolean =>
   Object.values(world.links).some(({ from, to, cut }) => cut && (from === node || to === node));
 
 /** Which nodes each verb can currently act on. Unlisted verbs can act on any node. */
-const CAN: Readonly<Record<string, (node: NodeState, world: World) => boolean>> = {
+const CAN_ACT_ON: Readonly<Record<string, (node: NodeState, world: World) => boolean>> = {
   kill: ({ status }) => status === 'up' || status === 'paused',
   restart: ({ status }) => status === 'down' || status === 'destroyed',
   pause: ({ status }) => status === 'up',
@@ -231,16 +234,16 @@ const CAN: Readonly<Record<string, (node: NodeState, world: World) => boolean>> 
 };
 
 function nodesFor(
-  want: Extract<Want, { type: 'node' }> & { word?: string },
+  slot: Extract<ArgSlot, { type: 'node' }> & { word?: string },
   world: World,
   before: string,
 ): Completion[] {
-  const can = CAN[want.word ?? ''] ?? (() => true);
+  const can = CAN_ACT_ON[slot.word ?? ''] ?? (() => true);
   // A node that the line already names is not offered again, except after `at`.
   const named = new Set((before.toLowerCase().match(/\b(?:s|c|pd)\d*\b/g) ?? []).map(asNode));
   const again = /\bat\s+$/i.test(before);
   const found = Object.values(world.nodes)
-    .filter(({ kind, id }) => want.kinds.includes(kind) && (again || !named.has(id)))
+    .filter(({ kind, id }) => slot.kinds.includes(kind) && (again || !named.has(id)))
     .filter((node) => can(node, world));
   const leader = found.find(({ id }) => id === leaderOf(world, 1)?.store);
   // Leadership is never transferred to the leader itself.
@@ -324,7 +327,7 @@ const kindMeans = (kind: string): string =>
       ? t('a client request')
       : t('a request or a response');
 
-const txnOption = (txn: Transaction): Completion => ({
+const txnOption = (txn: TrackedTxn): Completion => ({
   text: txn.name,
   means: t('of {client}', { client: txn.client }),
 });

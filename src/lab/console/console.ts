@@ -4,32 +4,32 @@
 
 import { ALL_CLIENTS } from '../../sim/cluster-config.ts';
 import { bytesOf } from '../../base/bytes.ts';
-import { narrowed } from '../../base/full-width.ts';
+import { toHalfWidth } from '../../base/full-width.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { printCommand } from '../commands/print-command.ts';
 import { CURLY, straightened } from '../syntax/curly-quotes.ts';
 import { readFullWidth } from './full-width-line.ts';
-import { Args, nodeOf, type Names } from '../syntax/line-args.ts';
+import { Args, nodeOf, type ConsoleNames } from '../syntax/line-args.ts';
 import { durationOf } from '../syntax/read-duration.ts';
 import { LineProblem, readWords, type Token } from '../syntax/line-tokens.ts';
 import type { LineRefused } from '../verbs/refusals.ts';
 import { unknownWord, verbOf } from './all.ts';
 import { looksLikeSchedule } from './schedule-shape.ts';
-import type { Action } from '../verbs/verb.ts';
+import type { LineAction } from '../verbs/verb.ts';
 
 export type LineRead =
   | {
       readonly ok: true;
-      readonly action: Action;
+      readonly action: LineAction;
       readonly background: boolean;
       /** A warning that later editions reject the line or interpret it differently. */
       readonly warning?: string;
     }
   | Omit<LineRefused, 'at'>;
 
-export const LONGEST = 100_000;
+export const LINE_LENGTH_MAX = 100_000;
 
 /** TiKV's tools and their server options, which may precede a line that was pasted from its documentation. */
 const TOOLS =
@@ -43,18 +43,18 @@ export const withoutTools = (line: string): string =>
   line.replace(TOOLS, (tools) => ' '.repeat(tools.length));
 
 /** Parses a line, resolving names against `names`. Bad input never throws. */
-export function readLine(line: string, names: Names, edition = NEWEST_EDITION): LineRead {
-  if (line.length > LONGEST)
+export function readLine(line: string, names: ConsoleNames, edition = NEWEST_EDITION): LineRead {
+  if (line.length > LINE_LENGTH_MAX)
     return {
       ok: false,
       kind: 'bad-line',
-      reason: t('A line has at most {most} characters.', { most: LONGEST }),
+      reason: t('A line has at most {most} characters.', { most: LINE_LENGTH_MAX }),
       from: null,
       to: null,
     };
   const read = readAsTyped(line, names);
   const again = read.ok || !CURLY.test(line) ? read : readAsTyped(straightened(line), names);
-  const today = again.ok ? again : narrowed(line) === line ? read : readInAnyWidth(line, names);
+  const today = again.ok ? again : toHalfWidth(line) === line ? read : readInAnyWidth(line, names);
   const meant = edition === FIRST_EDITION ? asFirstEdition(line, names, today) : today;
   if (meant.ok || !looksLikeSchedule(line)) return meant;
   const reason = t(
@@ -64,7 +64,7 @@ export function readLine(line: string, names: Names, edition = NEWEST_EDITION): 
 }
 
 /** An input method that produces full-width characters also produces curly quotes. */
-function readInAnyWidth(line: string, names: Names): LineRead {
+function readInAnyWidth(line: string, names: ConsoleNames): LineRead {
   const readFrom = (typed: string): LineRead =>
     readFullWidth(typed, (text) => readAsTyped(text, names, { typed }));
   const read = readFrom(line);
@@ -73,7 +73,7 @@ function readInAnyWidth(line: string, names: Names): LineRead {
 }
 
 /** A line that edition 1 accepted keeps its meaning. Any other line means what it means today. */
-function asFirstEdition(line: string, names: Names, today: LineRead): LineRead {
+function asFirstEdition(line: string, names: ConsoleNames, today: LineRead): LineRead {
   const then = readAsTyped(line, names, { isFirstEdition: true });
   if (!then.ok) return today;
   const meant = commandLine(then.action);
@@ -89,13 +89,13 @@ function asFirstEdition(line: string, names: Names, today: LineRead): LineRead {
   return { ...then, warning: paragraph([first, later]) };
 }
 
-const commandLine = (action: Action): string | null =>
+const commandLine = (action: LineAction): string | null =>
   action.type === 'command' ? printCommand(action.command) : null;
 
 /** `typed` is the line before its full-width characters were corrected. Keys and values take their bytes from it. */
 function readAsTyped(
   line: string,
-  names: Names,
+  names: ConsoleNames,
   { isFirstEdition = false, typed = line } = {},
 ): LineRead {
   const { text, typedAt } = withBraces(withoutTools(line));
@@ -142,11 +142,11 @@ export function withBraces(line: string): { text: string; typedAt: (at: number) 
 
 function actionOf(
   tokens: readonly Token[],
-  names: Names,
+  names: ConsoleNames,
   line: { readonly end: number; readonly isPdCtl: boolean; readonly isFirstEdition: boolean },
-): Action {
+): LineAction {
   const words = [...tokens];
-  const client = takeClient(words, names);
+  const client = readClientPrefix(words, names);
   const word = words.shift();
   if (word === undefined) return { type: 'nothing' };
   const verb = word.type === 'word' ? verbOf(word.text.toLowerCase()) : null;
@@ -158,7 +158,7 @@ function actionOf(
 }
 
 /** Reads `c2:` before the command. The default is c1. */
-export function takeClient(words: Token[], names: Names): NodeId {
+export function readClientPrefix(words: Token[], names: ConsoleNames): NodeId {
   const first = words[0];
   const parts = first?.type === 'word' ? /^([a-z]+\d*):(.*)$/i.exec(first.text) : null;
   if (first === undefined || parts === null) return 'c1';

@@ -1,20 +1,20 @@
 // Checks whether something that Loom would suggest, such as a menu action or a completion, leads to a command that the
 // current challenge forbids.
 
-import type { Setup, Wish } from '../../projections/explanations/actions/offer.ts';
+import type { ActionSetup, TryRequest } from '../../projections/explanations/actions/offer.ts';
 import { offerOf } from '../../projections/explanations/actions/offers.ts';
 import { newestUndo } from '../../projections/fold/undo.ts';
 import type { World } from '../../projections/state/world.ts';
 import { adviceLimit, mayAdvise } from '../../projections/topics/wording/advice.ts';
 import type { Command } from '../../sim/command.ts';
-import { banOf, foulWords } from '../commands/allowance.ts';
+import { banOf, allowanceWords } from '../commands/allowance.ts';
 import { whyVerbForbidden } from './all.ts';
 import { readLine } from './console.ts';
 import { verbIn } from './line-verb.ts';
-import { namesIn } from './world-names.ts';
+import { consoleNamesIn } from './world-names.ts';
 
 /** The effects of an offer, as far as they are known in advance. */
-export interface Offered {
+export interface OfferEffects {
   readonly commands?: readonly Command[] | undefined;
   /** A console line, which may be incomplete. */
   readonly line?: string | undefined;
@@ -24,7 +24,7 @@ export interface Offered {
 /** Explains why the challenge forbids the offer, or returns null if it is allowed. */
 export function whyForbidden(
   world: World,
-  { commands = [], line, verbs = [] }: Offered,
+  { commands = [], line, verbs = [] }: OfferEffects,
 ): string | null {
   const limit = adviceLimit();
   if (limit === null) return null;
@@ -34,7 +34,7 @@ export function whyForbidden(
       .filter((verb) => !mayAdvise(verb))
       .map((verb) => ({ kind: 'verb-not-allowed', verb }) as const),
   ];
-  if (ban !== undefined) return foulWords(ban, limit);
+  if (ban !== undefined) return allowanceWords(ban, limit);
   return line === undefined ? null : whyLineForbidden(world, line);
 }
 
@@ -49,17 +49,17 @@ export function whyStartForbidden(line: string): string | null {
 }
 
 function whyLineForbidden(world: World, line: string): string | null {
-  const read = readLine(line, namesIn(world));
+  const read = readLine(line, consoleNamesIn(world));
   if (!read.ok) return whyStartForbidden(line);
   const { action } = read;
   if (action.type === 'command') return whyForbidden(world, { commands: [action.command] });
-  if (action.type === 'try') return whyWishForbidden(world, action.wish);
+  if (action.type === 'try') return whyTryForbidden(world, action.request);
   const undone = action.type === 'undo' ? newestUndo(world) : null;
   return undone?.why === null ? whyForbidden(world, { commands: undone.back }) : null;
 }
 
-function whyWishForbidden(world: World, wish: Wish): string | null {
-  const offer = offerOf(world, wish);
+function whyTryForbidden(world: World, request: TryRequest): string | null {
+  const offer = offerOf(world, request);
   // Without a plan, there is no way to tell whether its commands would be allowed.
   if (!offer.ok) return offer.reason;
   const { commands, clients, setup } = offer;
@@ -72,7 +72,7 @@ function whyWishForbidden(world: World, wish: Wish): string | null {
   return whyForbidden(world, { commands, verbs });
 }
 
-function verbsOfSetup({ convert, create, locate, space }: Setup): string[] {
+function verbsOfSetup({ convert, create, locate, space }: ActionSetup): string[] {
   const writes = space === 'raw' ? ['put'] : ['begin', 'txn-put', 'commit'];
   return [
     ...(convert.length > 0 ? ['batch-get', 'read', 'batch-delete'] : []),

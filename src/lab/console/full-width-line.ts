@@ -1,7 +1,7 @@
 // Parses a line that was typed with a Chinese input method. A word is converted to ASCII only if it fails to parse as
 // typed, so keys and values keep their bytes and a valid line keeps its meaning.
 
-import { narrowed } from '../../base/full-width.ts';
+import { toHalfWidth } from '../../base/full-width.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import type { LineRefused } from '../verbs/refusals.ts';
 
@@ -15,7 +15,7 @@ const DATA_OR_CHARACTER =
   /(["']).*?(?:\1|$)|[‘“].*?(?:[’”]|$)|(?<=^[-－]{2}[^=＝]{1,40}[=＝]).+|(.)/gs;
 
 const corrected = (words: string): string =>
-  words.replace(DATA_OR_CHARACTER, (all, _, char?: string) => (char ? narrowed(char) : all));
+  words.replace(DATA_OR_CHARACTER, (all, _, char?: string) => (char ? toHalfWidth(char) : all));
 
 /** Adds the first full-width character of the rejected words to the error, which otherwise quotes them in ASCII. */
 function withCause(read: Refused, typed: string, line: string): Refused {

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { bytesOf } from '../../base/bytes.ts';
 import { readTokens } from '../../base/expression-tokens.ts';
-import { compileRule, filledIn, ruleSays } from '../../base/flat-rule.ts';
+import { compileRule, filledIn, evaluateRule } from '../../base/flat-rule.ts';
 import { mistakeWords } from '../../projections/topics/wording/expression-mistake-words.ts';
 import { readLine } from './console.ts';
 import { verbIn } from './line-verb.ts';
@@ -56,7 +56,7 @@ test('a rule with full-width signs decides as its twin does, and keeps its text'
   const text = '（x＞1）＆＆！（x＝＝３）｜｜x＜0';
   const compiled = compileRule(text, { x: 'number' });
   if (!compiled.ok) throw new Error(mistakeWords(compiled.problem.mistake));
-  expect([-1, 0, 1, 2, 3, 4].filter((x) => ruleSays(compiled.rule, { x }))).toEqual([-1, 2, 4]);
+  expect([-1, 0, 1, 2, 3, 4].filter((x) => evaluateRule(compiled.rule, { x }))).toEqual([-1, 2, 4]);
   expect(compiled.rule.text).toBe(text);
   expect(filledIn('（x＞1）', { x: 2 })).toBe('（2＞1）');
 });

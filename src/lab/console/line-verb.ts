@@ -1,6 +1,6 @@
 // Finds the verb of a partly typed console line, and the part of its usage that is still to come.
 
-import { narrowed } from '../../base/full-width.ts';
+import { toHalfWidth } from '../../base/full-width.ts';
 import { usageFor } from '../syntax/line-usage.ts';
 import { verbOf, type NamedVerb } from './all.ts';
 import { withoutTools } from './console.ts';
@@ -15,7 +15,7 @@ const WORD = /"[^"]*"?|'[^']*'?|\{[^}]*\}?|\S+/g;
 
 /** Null if the line does not begin with a verb. */
 export function verbIn(line: string): LineVerb | null {
-  const bare = withoutTools(narrowed(line)).replace(/^\s*c\d+:/i, '');
+  const bare = withoutTools(toHalfWidth(line)).replace(/^\s*c\d+:/i, '');
   const [first = '', ...words] = bare.match(WORD) ?? [];
   const verb = verbOf(first.toLowerCase());
   return verb === null ? null : { verb, words };
@@ -25,11 +25,11 @@ export function verbIn(line: string): LineVerb | null {
 export function usageLeft({ verb, words }: LineVerb): string {
   const typed = words.map((word) => word.toLowerCase());
   const usage = usageFor(verb.usage, typed);
-  const partsOf = (way: string): string[] => way.split(' ').slice(1);
+  const partsOf = (form: string): string[] => form.split(' ').slice(1);
   if (words.length === 0) return partsOf(usage).join(' ').replace(/^\| /, '');
-  const ways = usage.split(' | ').map(partsOf);
+  const forms = usage.split(' | ').map(partsOf);
   // Among several forms, only a keyword tells which one is meant.
-  const meant = ways.length === 1 ? ways : ways.filter(([first]) => first === typed[0]);
+  const meant = forms.length === 1 ? forms : forms.filter(([first]) => first === typed[0]);
   const [parts = []] = meant;
   // An optional or repeated part may stand for any number of the words.
   const isClear = meant.length === 1 && !/[[…]/.test(parts.slice(0, words.length).join());

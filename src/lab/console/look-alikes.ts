@@ -1,16 +1,16 @@
 // Warns about keys and values typed in full-width letters and digits, which are stored as typed but look like ASCII keys.
 
 import { bytesOf } from '../../base/bytes.ts';
-import { narrowed } from '../../base/full-width.ts';
+import { toHalfWidth } from '../../base/full-width.ts';
 import { t } from '../../language/translate.ts';
-import type { Names } from '../syntax/line-args.ts';
+import type { ConsoleNames } from '../syntax/line-args.ts';
 import { readLine } from './console.ts';
 
 const looksLikeAscii = (word: string): boolean =>
-  /[０-９Ａ-Ｚａ-ｚ]/.test(word) && /^[!-~]+$/.test(narrowed(word));
+  /[０-９Ａ-Ｚａ-ｚ]/.test(word) && /^[!-~]+$/.test(toHalfWidth(word));
 
 /** Returns a warning if the line's command has such a key or value. Quoting it suppresses the warning. */
-export function lookAlikeNote(line: string, names: Names): string | null {
+export function lookAlikeNote(line: string, names: ConsoleNames): string | null {
   const words = line.split(/\s+/).filter(looksLikeAscii);
   const read = words.length === 0 ? null : readLine(line, names);
   if (read?.ok !== true || read.action.type !== 'command') return null;
@@ -20,6 +20,6 @@ export function lookAlikeNote(line: string, names: Names): string | null {
     ? null
     : t(
         'The full-width characters of {word} are part of the key or value. If they are not meant to be, write {plain}.',
-        { word, plain: narrowed(word) },
+        { word, plain: toHalfWidth(word) },
       );
 }

@@ -3,21 +3,21 @@
 
 // @ci
 import { expect, test } from 'vitest';
-import { orderedMap, rangeWords } from '../../projections/topics/pd/ordered-map.ts';
+import { orderedMap, intervalNotation } from '../../projections/topics/pd/ordered-map.ts';
 import { openRowsOf } from '../../projections/pictures/cluster/cards.ts';
 import { clientCard } from '../../projections/pictures/cluster/client-card.ts';
-import { endsOf, tableOf } from '../../projections/pictures/cluster/rows.ts';
+import { endsOf, replicaTableOf } from '../../projections/pictures/cluster/rows.ts';
 import { storyOf } from '../../projections/explanations/story/story.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { newWorld, type World } from '../../projections/state/world.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { readLine } from './console.ts';
-import { meantBy, otherKindNote } from './meant-line.ts';
-import type { InMemory } from '../in-memory.ts';
-import type { Lab } from '../lab.ts';
+import { suggestionFor, otherKindNote } from './suggested-line.ts';
+import type { InMemory } from '../in-memory/in-memory.ts';
+import type { ClusterLab } from '../lab.ts';
 import { narrate } from '../../projections/explanations/narrator/narrate.ts';
 
-async function labAfter(lines: string, onRecords?: InMemory['onRecords']): Promise<Lab> {
+async function labAfter(lines: string, onRecords?: InMemory['onRecords']): Promise<ClusterLab> {
   const lab = await labOf(7, {}, onRecords);
   await runAll(lab, ['wait 3s', 'try put ann 100', 'try put bob 70', 'wait 3s']);
   for (const line of lines.split('; ')) await runAll(lab, [line, 'wait 2s']);
@@ -50,7 +50,7 @@ test('nothing changes in the picture during a conversion, or while a store catch
             .flatMap(({ tiles }) => tiles.map((it) => `${it.key}=${it.value} ${it.state}`))
             .join(),
         );
-      seen.add(`${tableOf(world).rows.length} row, ${keysOf(world).length} keys`);
+      seen.add(`${replicaTableOf(world).rows.length} row, ${keysOf(world).length} keys`);
       seen.add(clientCard(world, 'c1', world.at).doing);
     }
   });
@@ -122,14 +122,14 @@ test.each([
 ])('after “%s”, %s probably means %s', async (before, line, meant, warns) => {
   const lab = await labAfter(before);
   const read = readLine(line, lab.names());
-  expect(meantBy(lab.world, read)?.line).toBe(meant);
+  expect(suggestionFor(lab.world, read)?.line).toBe(meant);
   expect(otherKindNote(lab.world, read) !== null).toBe(warns);
   await runAll(lab, [meant ?? '']);
 });
 
 test('a raw border among transactional keys says that it is raw', async () => {
   const { world } = await labAfter('try prepare; split r; get ann');
-  expect(orderedMap(world).regions.map(rangeWords)).toEqual(['[−∞, raw r)', '[raw r, +∞)']);
+  expect(orderedMap(world).regions.map(intervalNotation)).toEqual(['[−∞, raw r)', '[raw r, +∞)']);
   expect(endsOf(world, world.regions[1]!.region).from).toBe('raw r');
   expect(narrate(world, world.at).then).toContain('To see it, type: read ann');
 });

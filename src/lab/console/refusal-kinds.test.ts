@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { inScrambled } from '../../testing/scrambled-language.ts';
-import { clientOf } from '../client/ask.ts';
-import { startInMemory } from '../in-memory.ts';
+import { clientOf } from '../client/send-request.ts';
+import { startInMemory } from '../in-memory/in-memory.ts';
 import { readLink } from '../recording/moment-link.ts';
 
 test('a refused line has its kind in any language', () =>

@@ -3,28 +3,28 @@
 // @ci
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
-import { SAME_LINES, STAND, type SameLine } from '../../testing/fixtures/same-line.ts';
+import { SAME_LINES, START_CLUSTER, type SameLine } from '../../testing/fixtures/same-line.ts';
 import type { Command } from '../../sim/command.ts';
 import { readLine } from './console.ts';
-import type { Lab } from '../lab.ts';
+import type { ClusterLab } from '../lab.ts';
 import { printCommand } from '../commands/print-command.ts';
 import { readRecording } from '../recording/recording-format.ts';
 
-async function stand(): Promise<Lab> {
-  const { seed, stores, clients, lines } = STAND;
+async function stand(): Promise<ClusterLab> {
+  const { seed, stores, clients, lines } = START_CLUSTER;
   const lab = await labOf(seed, { stores, clients });
   await runAll(lab, lines);
   return lab;
 }
 
 /** Finds a Raft message in flight. */
-async function messageOf(lab: Lab): Promise<string> {
+async function messageOf(lab: ClusterLab): Promise<string> {
   await lab.until("messages().some(m => m.kind == 'heartbeat')");
   const flight = lab.world.flights.find(({ kind }) => kind === 'heartbeat');
   return flight?.id ?? '';
 }
 
-async function given(row: SameLine): Promise<{ lab: Lab; line: string; recorded: string }> {
+async function given(row: SameLine): Promise<{ lab: ClusterLab; line: string; recorded: string }> {
   const lab = await stand();
   const message = row.line.includes('MESSAGE') ? await messageOf(lab) : '';
   const at = (line: string) => line.replace('MESSAGE', message);

@@ -1,13 +1,13 @@
 // Provides the nodes, Regions and other names that a console line can refer to in the current world state.
 
 import { pdNode } from '../../projections/topics/cluster/pd-group.ts';
-import { nextTransaction } from '../../projections/topics/cluster/questions.ts';
+import { nextTransaction } from '../../projections/topics/cluster/selectors.ts';
 import { timestampAt } from '../../projections/state/mvcc.ts';
 import type { World } from '../../projections/state/world.ts';
-import type { Names } from '../syntax/line-args.ts';
+import type { ConsoleNames } from '../syntax/line-args.ts';
 import { nodesIn, zoneNames } from '../../projections/topics/cluster/zone.ts';
 
-export function namesIn(world: World): Omit<Names, 'value'> {
+export function consoleNamesIn(world: World): Omit<ConsoleNames, 'value'> {
   const nodes = Object.values(world.nodes);
   return {
     nodes: nodes.map(({ id }) => id),

@@ -9,7 +9,7 @@ declare const TextDecoder: new (
   options: { fatal: boolean },
 ) => { decode(bytes: Uint8Array): string };
 
-export interface Decoded {
+export interface DecodedText {
   /** Without a byte order mark, and with `\n` at the end of each line. */
   readonly text: string;
   /** The name of the encoding, if it had to be guessed. */
@@ -39,7 +39,7 @@ export const guessNote = (guess: string): string =>
   );
 
 /** Reads a lesson, script or recording. A script may have a zero byte in a key, so only known binary formats are refused. */
-export function readFileText(bytes: Uint8Array): Read<Decoded> {
+export function readFileText(bytes: Uint8Array): Read<DecodedText> {
   const kind = knownKind(bytes);
   return kind === null
     ? { ok: true, ...decodeText(bytes) }
@@ -48,15 +48,15 @@ export function readFileText(bytes: Uint8Array): Read<Decoded> {
       );
 }
 
-export function decodeText(bytes: Uint8Array): Decoded {
+export function decodeText(bytes: Uint8Array): DecodedText {
   const unicode = unicodeOf(bytes);
-  if (unicode !== null) return { text: plainLines(unicode), guess: null };
+  if (unicode !== null) return { text: normalizeLines(unicode), guess: null };
   const [guess, text] = guessed(bytes);
-  return { text: plainLines(text), guess };
+  return { text: normalizeLines(text), guess };
 }
 
 /** Normalizes line endings, and strips a byte order mark, a DOS Ctrl-Z, and the Markdown fence that chat apps add. */
-export function plainLines(text: string): string {
+export function normalizeLines(text: string): string {
   const lines = text.replace(/^\uFEFF+/, '').replace(/\r\r?\n|\r/g, '\n');
   const whole = lines.endsWith('\u001A') ? lines.slice(0, -1) : lines;
   // The first line is kept as an empty line, so that line numbers in errors match the editor's.

@@ -26,7 +26,7 @@ export function sharedCommands(a: Recording, b: Recording): number | null {
 }
 
 /** Returns the time at which the destination's history diverges from `live`, or null if they share nothing. */
-export function partingOf(
+export function divergenceTime(
   live: Recording,
   { recording, cut, without }: Destination,
 ): Micros | null {

@@ -7,10 +7,10 @@ import { equalPlain } from '../../base/plain.ts';
 import { clipped } from '../../base/printable.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { clock } from '../../projections/state/format.ts';
-import { stepAskedIn, stepWords } from '../../projections/topics/clients/step-requests.ts';
+import { stepInCommands, txnStepWords } from '../../projections/topics/clients/step-requests.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import { actionAround } from '../../sim/mark.ts';
-import { askedIn, type Recording, type TimedCommand } from '../../sim/recording.ts';
+import { mainCommandsOf, type Recording, type TimedCommand } from '../../sim/recording.ts';
 import type { Cut } from '../../sim/replay.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { printCommand } from '../commands/print-command.ts';
@@ -18,13 +18,13 @@ import { HISTORIES_MAX, HISTORY_NAME_MAX } from '../recording/limits.ts';
 import { readRecording, refuse, type Read } from '../recording/recording-format.ts';
 import type { Refused } from '../verbs/refusals.ts';
 import type { HistoryRequest } from '../verbs/verb.ts';
-import { partingOf, sharedCommands, type Destination } from './destination.ts';
+import { divergenceTime, sharedCommands, type Destination } from './destination.ts';
 import {
   historyIsLive,
   listHistories,
   liveRow,
   nothingToUndo,
-  type HistoryPlace,
+  type HistoryContext,
   historyName,
   type History,
 } from './history.ts';
@@ -37,19 +37,19 @@ import {
   recordingOn,
   removeFrom,
   type NumberedHistory,
-  type Shelf,
-} from './shelf.ts';
+  type HistoryStorage,
+} from './history-storage.ts';
 import { isAutomatic, type Command } from '../../sim/command.ts';
 
 /** A separate copy of the cluster that has been replayed to a chosen moment, but has not replaced the live one yet. */
-export interface Draft {
+export interface HistoryDraft {
   readonly conductor: Conductor;
   readonly dropped: readonly string[];
   /** Calls `store`, and makes this draft the live history if that succeeds. The current history is paused meanwhile. */
   enter<T>(store: () => Promise<Read<T>>): Promise<Read<T>>;
 }
 
-export interface HistoryHost<D extends Draft = Draft> extends HistoryPlace {
+export interface HistoryHost<D extends HistoryDraft = HistoryDraft> extends HistoryContext {
   draft(destination: Destination): Promise<Read<{ readonly draft: D }>>;
 }
 
@@ -80,7 +80,7 @@ const missing = (number: number): Refused =>
 const damaged = (problem: string): Refused =>
   refuse(paragraph([t('This history is damaged.'), problem]), 'damaged-data');
 
-export class Histories<D extends Draft = Draft> {
+export class Histories<D extends HistoryDraft = HistoryDraft> {
   readonly #host: HistoryHost<D>;
 
   constructor(host: HistoryHost<D>) {
@@ -91,9 +91,9 @@ export class Histories<D extends Draft = Draft> {
     return listHistories(this.#host);
   }
 
-  #storeLive(shelf: Shelf, row: NumberedHistory): Promise<NumberedHistory> {
+  #storeLive(storage: HistoryStorage, row: NumberedHistory): Promise<NumberedHistory> {
     const conductor = this.#host.conductor();
-    return putRecording(shelf, row, conductor.recording(), conductor.hash());
+    return putRecording(storage, row, conductor.recording(), conductor.hash());
   }
 
   /**
@@ -106,7 +106,8 @@ export class Histories<D extends Draft = Draft> {
     const row = always
       ? liveRow(this.#host, rows)
       : rows.find(({ generation }) => generation === live);
-    if (row !== undefined) await this.#host.shelf('write', (shelf) => this.#storeLive(shelf, row));
+    if (row !== undefined)
+      await this.#host.shelf('write', (storage) => this.#storeLive(storage, row));
   }
 
   /** Creates a separate copy of the cluster by replaying the live history up to `cut`. */
@@ -149,7 +150,7 @@ export class Histories<D extends Draft = Draft> {
   #withChild(
     live: NumberedHistory,
     rows: readonly NumberedHistory[],
-    { conductor }: Draft,
+    { conductor }: HistoryDraft,
     facts: Partial<Pick<NumberedHistory, 'name' | 'line' | 'from'>>,
   ): ReturnType<Rows> {
     const all = [...rows.filter((row) => row.key !== live.key), live];
@@ -181,14 +182,14 @@ export class Histories<D extends Draft = Draft> {
   }
 
   #enter(draft: D, decide: Rows): Promise<Read<Switched>> {
-    const store = async (shelf: Shelf): Promise<Read<Switched>> => {
-      const rows = await fixNumbers(shelf);
+    const store = async (storage: HistoryStorage): Promise<Read<Switched>> => {
+      const rows = await fixNumbers(storage);
       const decided = decide(liveRow(this.#host, rows), rows);
       if (!decided.ok) return decided;
-      const left = await this.#storeLive(shelf, decided.left);
+      const left = await this.#storeLive(storage, decided.left);
       const { conductor, dropped } = draft;
       const row = { ...decided.entered, generation: this.#host.generations().next };
-      const history = await putRecording(shelf, row, conductor.recording(), conductor.hash());
+      const history = await putRecording(storage, row, conductor.recording(), conductor.hash());
       return {
         ok: true,
         history: { ...history, live: true },
@@ -211,7 +212,7 @@ export class Histories<D extends Draft = Draft> {
     if (!read.ok) return read;
     const { recording } = read;
     const live = this.#host.conductor().recording();
-    const from = partingOf(live, { recording });
+    const from = divergenceTime(live, { recording });
     if (from === null)
       return refuse(
         t('This recording begins with another seed or cluster. Open it on its own.'),
@@ -257,9 +258,9 @@ export class Histories<D extends Draft = Draft> {
     if (index < 0) return nothingToUndo();
     const { from: without, to } = actionAround(recording.commands, index);
     const { at } = must(recording.commands[without], 'the command to undo');
-    const asked = askedIn(recording.commands.slice(without, to));
+    const asked = mainCommandsOf(recording.commands.slice(without, to));
     const commands = asked.map(({ command }) => command);
-    const step = stepAskedIn(commands, asked[0]?.mark?.step);
+    const step = stepInCommands(commands, asked[0]?.mark?.step);
     const made = await this.#host.draft({ recording, without });
     if (!made.ok) return made;
     const done = await this.#enter(made.draft, (live, rows) => {
@@ -275,33 +276,33 @@ export class Histories<D extends Draft = Draft> {
       const left = { ...rest, number: child.entered.number, from: at, line: undone, undone };
       return { ok: true, left, entered: { ...child.entered, number } };
     });
-    return done.ok && step !== null ? { ...done, undoneStep: stepWords(step) } : done;
+    return done.ok && step !== null ? { ...done, undoneStep: txnStepWords(step) } : done;
   }
 
   /** Renames a history. An empty name restores the default, such as `History 2`. */
   rename(number: number, name: string): Promise<Read<unknown>> {
-    return this.#host.shelf('write', async (shelf) => {
-      const rows = await fixNumbers(shelf);
+    return this.#host.shelf('write', async (storage) => {
+      const rows = await fixNumbers(storage);
       const live = liveRow(this.#host, rows);
       const found = [live, ...rows].find((row) => row.number === number);
       if (found === undefined) return missing(number);
       const { name: _old, undone: _no, ...row } = found;
-      if (found === live) await this.#storeLive(shelf, { ...row, ...named(name) });
-      else await shelf.put({ ...row, ...named(name) });
+      if (found === live) await this.#storeLive(storage, { ...row, ...named(name) });
+      else await storage.put({ ...row, ...named(name) });
       return { ok: true };
     });
   }
 
   remove(number: number): Promise<Read<unknown>> {
-    return this.#host.shelf('write', async (shelf) => {
-      const rows = await fixNumbers(shelf);
+    return this.#host.shelf('write', async (storage) => {
+      const rows = await fixNumbers(storage);
       const live = liveRow(this.#host, rows);
       if (live.number === number) return historyIsLive();
       const found = rows.find((row) => row.number === number);
       if (found === undefined) return missing(number);
       // Store the live history first if it has no row yet. Otherwise the deletion could change its number.
-      if (!rows.some(({ key }) => key === live.key)) await this.#storeLive(shelf, live);
-      await removeFrom(shelf, found.key);
+      if (!rows.some(({ key }) => key === live.key)) await this.#storeLive(storage, live);
+      await removeFrom(storage, found.key);
       return { ok: true };
     });
   }
@@ -315,7 +316,7 @@ export class Histories<D extends Draft = Draft> {
     const conductor = this.#host.conductor();
     if (found.live) return { ok: true, recording: conductor.recording(), hash: conductor.hash() };
     if (found.kind === 'unreadable') return damaged(found.problem);
-    const read = await this.#host.shelf('read', (shelf) => recordingOn(shelf, found.key));
+    const read = await this.#host.shelf('read', (storage) => recordingOn(storage, found.key));
     return read.ok
       ? { ok: true, recording: read.recording, hash: found.hash ?? null }
       : damaged(read.reason);
@@ -327,20 +328,20 @@ export class Histories<D extends Draft = Draft> {
       case 'list':
         return { ok: true, text: historiesText(await this.list()) };
       case 'back':
-        return said(await this.backTo({ at: request.at, records: null }), ({ history, left }) =>
+        return withText(await this.backTo({ at: request.at, records: null }), ({ history, left }) =>
           begunWords(history, left),
         );
       case 'open':
-        return said(await this.open(request.number), ({ history }) =>
+        return withText(await this.open(request.number), ({ history }) =>
           t('You are in {history}, at {time} s.', {
             history: historyName(history),
             time: clock(this.#host.conductor().now),
           }),
         );
       case 'name':
-        return said(await this.rename(request.number, request.name), () => t('Renamed.'));
+        return withText(await this.rename(request.number, request.name), () => t('Renamed.'));
       case 'delete':
-        return said(await this.remove(request.number), () =>
+        return withText(await this.remove(request.number), () =>
           t('Deleted history {number}.', { number: request.number }),
         );
     }
@@ -358,5 +359,5 @@ export function shortLine(command: Command): string {
 const named = (name: string): { name?: string } =>
   name.trim() === '' ? {} : { name: name.trim().slice(0, HISTORY_NAME_MAX) };
 
-const said = <T>(done: Read<T>, words: (value: T) => string): Read<{ readonly text: string }> =>
+const withText = <T>(done: Read<T>, words: (value: T) => string): Read<{ readonly text: string }> =>
   done.ok ? { ok: true, text: words(done) } : done;

@@ -2,7 +2,7 @@
 
 import { t } from '../../language/translate.ts';
 import { clock } from '../../projections/state/format.ts';
-import type { NumberedHistory } from './shelf.ts';
+import type { NumberedHistory } from './history-storage.ts';
 import { type History, historyName } from './history.ts';
 
 /**

@@ -1,7 +1,12 @@
 // Lists and names a cluster's histories, for the page, the console and other programs.
 
 import { t } from '../../language/translate.ts';
-import { nextNumber, numberedRows, type WithShelf, type NumberedHistory } from './shelf.ts';
+import {
+  nextNumber,
+  numberedRows,
+  type WithStorage,
+  type NumberedHistory,
+} from './history-storage.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import { refuse } from '../recording/recording-format.ts';
 import type { Refused } from '../verbs/refusals.ts';
@@ -13,8 +18,8 @@ import type { Refused } from '../verbs/refusals.ts';
 export type History = NumberedHistory & { readonly live: boolean };
 
 /** Gives access to a running cluster and its stored histories. */
-export interface HistoryPlace {
-  readonly shelf: WithShelf;
+export interface HistoryContext {
+  readonly shelf: WithStorage;
   conductor(): Conductor;
   /**
    * Returns the generation of the running history, and the one that the next history will get. A generation is a number
@@ -26,9 +31,9 @@ export interface HistoryPlace {
 }
 
 /** Returns all histories, including the live one, sorted by number. */
-export async function listHistories(place: HistoryPlace): Promise<History[]> {
-  const rows = await place.shelf('read', numberedRows);
-  const live = liveRow(place, rows);
+export async function listHistories(context: HistoryContext): Promise<History[]> {
+  const rows = await context.shelf('read', numberedRows);
+  const live = liveRow(context, rows);
   const others = rows.filter(({ key }) => key !== live.key);
   return [...others, live]
     .map((row) => ({ ...row, live: row === live }))
@@ -39,12 +44,15 @@ export async function listHistories(place: HistoryPlace): Promise<History[]> {
  * Returns an up-to-date list entry for the running history. If `rows` has none, a new entry is built, because a history
  * may not be stored until the user renames it or switches to another.
  */
-export function liveRow(place: HistoryPlace, rows: readonly NumberedHistory[]): NumberedHistory {
-  const { live: generation } = place.generations();
-  const { commands, now: until } = place.conductor();
+export function liveRow(
+  context: HistoryContext,
+  rows: readonly NumberedHistory[],
+): NumberedHistory {
+  const { live: generation } = context.generations();
+  const { commands, now: until } = context.conductor();
   const { hash: _outdated, ...row } = rows.find((each) => each.generation === generation) ?? {
     key: `root-${generation}-${nextNumber(rows)}`,
-    kept: place.date(),
+    kept: context.date(),
     number: nextNumber(rows),
     generation,
     hash: '',

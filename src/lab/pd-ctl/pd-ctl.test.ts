@@ -1,9 +1,9 @@
 // Tests that a line that begins with `pd-ctl` prints what the real pd-ctl prints.
 import { describe, expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
-import type { Lab } from '../lab.ts';
+import type { ClusterLab } from '../lab.ts';
 
-async function ready(...lines: readonly string[]): Promise<Lab> {
+async function ready(...lines: readonly string[]): Promise<ClusterLab> {
   const lab = await labOf(7, {
     clients: 1,
     stores: 4,
@@ -13,7 +13,7 @@ async function ready(...lines: readonly string[]): Promise<Lab> {
   return lab;
 }
 
-async function printed(lab: Lab, line: string): Promise<unknown> {
+async function printed(lab: ClusterLab, line: string): Promise<unknown> {
   const answer = await lab.run(`pd-ctl ${line}`);
   if (answer.ok && answer.kind === 'text') return JSON.parse(answer.text);
   return expect.fail(`${line}: ${JSON.stringify(answer)}`);

@@ -2,7 +2,7 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { labAfter, type Lab } from '../../testing/harness/drivers/lab-after.ts';
+import { labAfter, type ClusterLab } from '../../testing/harness/drivers/lab-after.ts';
 import { encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
 
 // Sizes and rates are in bytes and then keys. The first store leads, and S4 has a learner.
@@ -36,7 +36,7 @@ const REGIONS = [
   },
 ] as const;
 
-let lab: Lab;
+let lab: ClusterLab;
 beforeAll(async () => {
   lab = await labAfter([], [], { stores: 4, 'replication.max-replicas': 3 });
   const { regions, flow, stores } = lab.world.pd;

@@ -5,13 +5,13 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { RegionId, StoreId } from '../../tikv/ids.ts';
 import type { RegionFlow } from '../../tikv/pd/event.ts';
 import { isHotFor, leaderReads } from '../../tikv/pd/flow.ts';
-import type { FlowKind, Load } from '../../tikv/pd/hot-cache.ts';
+import type { FlowKind, FlowLoad } from '../../tikv/pd/hot-cache.ts';
 import { peerOn } from '../../tikv/raftstore/region.ts';
 import type { OperatorState, PdState } from '../../projections/state/pd.ts';
 import type { World } from '../../projections/state/world.ts';
 
 type Known = PdState['regions'][RegionId];
-export type Select = (world: World) => RegionId[];
+export type RegionSelector = (world: World) => RegionId[];
 
 const inOrder = ({ pd }: World): Known[] =>
   Object.values(pd.regions).toSorted((a, b) => (a.region.startKey < b.region.startKey ? -1 : 1));
@@ -30,7 +30,7 @@ type Top = keyof typeof SCORES;
 export const TOPS = Object.keys(SCORES) as Top[];
 
 export const topRegions =
-  (top: Top, limit: number): Select =>
+  (top: Top, limit: number): RegionSelector =>
   (world) =>
     idsOf(
       inOrder(world)
@@ -64,13 +64,13 @@ type Check = keyof typeof CHECKS;
 export const CHECK_WORDS = Object.keys(CHECKS) as Check[];
 
 export const checkedRegions =
-  (check: Check): Select =>
+  (check: Check): RegionSelector =>
   (world) =>
     idsOf(inOrder(world).filter((known) => CHECKS[check](known, world)));
 
 /** Selects the Regions just before and after this one. */
 export const siblings =
-  (id: RegionId): Select =>
+  (id: RegionId): RegionSelector =>
   (world) => {
     const all = idsOf(inOrder(world));
     const at = all.indexOf(id);
@@ -79,7 +79,7 @@ export const siblings =
 
 /** Selects the Regions that overlap the range from `from` to `to`. */
 export const regionsBetween =
-  (from: Bytes, to: Bytes, limit: number): Select =>
+  (from: Bytes, to: Bytes, limit: number): RegionSelector =>
   (world) =>
     idsOf(
       inOrder(world).filter(
@@ -89,7 +89,7 @@ export const regionsBetween =
     ).slice(0, limit);
 
 export const regionsOnStore =
-  (store: StoreId): Select =>
+  (store: StoreId): RegionSelector =>
   (world) =>
     idsOf(
       inOrder(world).filter(({ region }) => region.peers.some(({ storeId }) => storeId === store)),
@@ -132,7 +132,7 @@ export function replicaLoad(
   return plus(led, replicaReads.find((each) => each.store === store) ?? IDLE);
 }
 
-type Rates = Pick<Load, 'bytes' | 'keys'>;
+type Rates = Pick<FlowLoad, 'bytes' | 'keys'>;
 
 const IDLE: Rates = { bytes: 0, keys: 0 };
 

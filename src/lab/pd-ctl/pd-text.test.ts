@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { labAfter, type Lab } from '../../testing/harness/drivers/lab-after.ts';
+import { labAfter, type ClusterLab } from '../../testing/harness/drivers/lab-after.ts';
 import { runAll } from '../../testing/harness/drivers/lab-of.ts';
 
 /** Runs the lines, and returns the answer to the last one. */
-async function said(lab: Lab, script: string): Promise<string> {
+async function said(lab: ClusterLab, script: string): Promise<string> {
   const lines = script.split('; ');
   await runAll(lab, lines.slice(0, -1));
   const answer = await lab.run(lines.at(-1) ?? '');

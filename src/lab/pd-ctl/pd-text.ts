@@ -12,7 +12,7 @@ import {
   isPaused,
   operatorOn,
   storeCounts,
-  withoutRoom,
+  storesAwaitingSpace,
   type OperatorState,
 } from '../../projections/state/pd.ts';
 import { mapped } from '../../projections/topics/cluster/region-map.ts';
@@ -20,10 +20,10 @@ import type { World } from '../../projections/state/world.ts';
 import {
   planWords,
   progressWords,
-  rangeWords,
+  encodedRangeWords,
   reasonWords,
   rejectionWords,
-  roomWords,
+  noSpaceWords,
 } from '../../projections/topics/pd/operator-words.ts';
 import { ruleGroupWords } from '../../projections/topics/pd/rule-group-words.ts';
 import { duration, series } from '../../projections/state/format.ts';
@@ -58,7 +58,7 @@ function storeLine({ pd }: World, id: StoreId): string {
   const store = pd.stores[id];
   if (store === undefined) return '';
   const stats = pd.stats[id];
-  const waits = withoutRoom(pd).find(({ store: each }) => each.id === id);
+  const waits = storesAwaitingSpace(pd).find(({ store: each }) => each.id === id);
   const { regions, leaders } = storeCounts(pd, id);
   const summary = details(
     `${storeNode(id)} ${store.state}`,
@@ -72,7 +72,7 @@ function storeLine({ pd }: World, id: StoreId): string {
     stats?.slowScore === undefined ? null : t('slow score {score}', { score: stats.slowScore }),
   );
   const labels = store.labels.map(({ key, value }) => `${key}=${value}`);
-  return row([summary, ...labels].join(' '), waits === undefined ? null : roomWords(waits));
+  return row([summary, ...labels].join(' '), waits === undefined ? null : noSpaceWords(waits));
 }
 
 export const regionText = (world: World, id: RegionId): string =>
@@ -237,7 +237,7 @@ export const isolationLevelText = ({ pd: { isolationLevel } }: World): string =>
 export function placementRulesText({ pd, settings }: World): string {
   const replicas = pd.maxReplicas ?? settings['replication.max-replicas'];
   const rules = pd.rules.map(
-    (group) => `${group.id}: ${details(ruleGroupWords(group), rangeWords(group))}`,
+    (group) => `${group.id}: ${details(ruleGroupWords(group), encodedRangeWords(group))}`,
   );
   const fallback =
     rules.length === 0
@@ -254,7 +254,7 @@ export const regionLabelsText = ({ pd: { pinned } }: World): string =>
         'No Region has a label. To keep some where they are: config region-label set archive schedule=deny --from a --to m',
       )
     : pinned
-        .map((range) => `${range.id}: ${details('schedule=deny', rangeWords(range))}`)
+        .map((range) => `${range.id}: ${details('schedule=deny', encodedRangeWords(range))}`)
         .join('\n');
 
 export function storeLimitsText({ pd: { limits } }: World): string {

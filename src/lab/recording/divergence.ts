@@ -4,7 +4,7 @@
 import { t } from '../../language/translate.ts';
 import { refusalWords } from '../../projections/topics/commands/refusal-words.ts';
 import { clock } from '../../projections/state/format.ts';
-import type { Dropped, Fitted } from '../../sim/rebase.ts';
+import type { DroppedCommand, RebaseCheck } from '../../sim/rebase.ts';
 import { printCommand } from '../commands/print-command.ts';
 
 /** How a history differs from the one that was recorded. */
@@ -18,7 +18,7 @@ export interface Divergence {
 
 /** Null if nothing shows that the history differs. A stated hash settles the question. */
 export function divergenceOf(
-  { hash, dropped, fits }: Fitted,
+  { hash, dropped, fits }: RebaseCheck,
   stated: string | null,
 ): Divergence | null {
   const isSame = dropped.length === 0 && (stated === null ? fits : stated === hash);
@@ -26,7 +26,10 @@ export function divergenceOf(
 }
 
 /** `reasonFor` formats each refusal. */
-export const droppedWords = (dropped: readonly Dropped[], reasonFor = refusalWords): string[] =>
+export const droppedWords = (
+  dropped: readonly DroppedCommand[],
+  reasonFor = refusalWords,
+): string[] =>
   dropped.map(({ index, at, command, refusal }) => {
     const time = clock(at);
     const line = printCommand(command);

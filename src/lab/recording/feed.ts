@@ -3,10 +3,10 @@
 
 import * as v from 'valibot';
 import type { Command } from '../../sim/command.ts';
-import type { Plan, Recording, TimedCommand } from '../../sim/recording.ts';
+import type { ClusterStart, Recording, TimedCommand } from '../../sim/recording.ts';
 import type { RunAnswer } from '../verbs/answers.ts';
 
-export interface PlaygroundStatus {
+export interface FeedStatus {
   /** PD's address, such as `127.0.0.1:2379`. */
   readonly pd: string;
   /** Open connections to PD. */
@@ -15,7 +15,7 @@ export interface PlaygroundStatus {
 }
 
 /** The next commands of a segment, and the place up to which they are complete. */
-export interface FeedStretch {
+export interface FeedBatch {
   readonly type: 'stretch';
   readonly commands: readonly TimedCommand[];
   readonly end: NonNullable<Recording['end']>;
@@ -29,14 +29,14 @@ export interface FeedStretch {
 export interface FeedSegment {
   /** The name of a segment on the wire. */
   readonly type: 'history';
-  readonly plan: Plan;
+  readonly plan: ClusterStart;
   readonly skipped: number;
 }
 
 export type FromPlayground =
-  | { readonly type: 'status'; readonly status: PlaygroundStatus; readonly mayCommand: boolean }
+  | { readonly type: 'status'; readonly status: FeedStatus; readonly mayCommand: boolean }
   | FeedSegment
-  | FeedStretch
+  | FeedBatch
   /** The tab shows the answer once its copy has reached `records`. */
   | {
       readonly type: 'answer';

@@ -1,7 +1,7 @@
 // @ci
 import { expect, test } from 'vitest';
 import { RECORDING_FORMAT, type Recording, type TimedCommand } from '../../sim/recording.ts';
-import { Gate } from './gate.ts';
+import { CommandValidator } from './gate.ts';
 import { readRecording } from './recording-format.ts';
 
 const put = (value: string): TimedCommand => ({
@@ -11,7 +11,7 @@ const put = (value: string): TimedCommand => ({
 });
 
 test('a full recording refuses the next command, and can still be read back whole', () => {
-  const gate = new Gate();
+  const gate = new CommandValidator();
   const small = put('1');
   const commands: TimedCommand[] = Array.from({ length: 100_001 }, () => small);
   expect(gate.problem(small.command, commands)).toBeNull();

@@ -13,9 +13,9 @@ import { KEY_BYTES_MAX, SPLIT_REGIONS_MAX } from './limits.ts';
 import { refuse } from './recording-format.ts';
 
 /** The maximum total length of a recording's serialized commands, enough for about 400,000 small ones. A load is one command. */
-export const ROOM = 64 * 1024 * 1024;
+export const RECORDING_SIZE_MAX = 64 * 1024 * 1024;
 
-export class Gate {
+export class CommandValidator {
   /** The number of commands so far. */
   #count = 0;
   #characters = 0;
@@ -26,12 +26,12 @@ export class Gate {
     if (!checked.ok) return refuse(fieldWords(checked.problem), 'bad-command');
     for (; this.#count < recorded.length; this.#count += 1)
       this.#characters += JSON.stringify(recorded[this.#count]).length;
-    return this.#characters + JSON.stringify(command).length <= ROOM
+    return this.#characters + JSON.stringify(command).length <= RECORDING_SIZE_MAX
       ? null
       : refuse(
           t(
             'This cluster’s recording is full: its commands can have at most {most, number} characters. Save the recording if you need it, and continue in a new cluster.',
-            { most: ROOM },
+            { most: RECORDING_SIZE_MAX },
           ),
           'recording-full',
         );

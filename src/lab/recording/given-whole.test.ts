@@ -14,7 +14,12 @@ import { newWorld } from '../../projections/state/world.ts';
 const cluster = { stores: 3, clients: 1, settings: {} };
 
 /** Wraps hosts so that one node's host dies when it receives this request, instead of executing it. */
-function mortal(hosts: Hosts, dies: string, at: RunRequest['type'], armed: () => boolean): Hosts {
+function crashingHosts(
+  hosts: Hosts,
+  dies: string,
+  at: RunRequest['type'],
+  armed: () => boolean,
+): Hosts {
   return {
     wipe: (node, generation) => hosts.wipe(node, generation),
     async start(boot, saved) {
@@ -53,7 +58,7 @@ const COMMANDS: readonly (readonly [Command, RunRequest['type']])[] = [
 test.each(COMMANDS)('%j', async (command, at) => {
   const memory = memoryHosts();
   let armed = false;
-  const hosts = mortal(memory, 's2', at, () => armed);
+  const hosts = crashingHosts(memory, 's2', at, () => armed);
   const live = await Conductor.start({ seed: 5, cluster, hosts });
   await live.advance(4_000_000);
   armed = true;
@@ -83,7 +88,7 @@ test('undoing a command reaches a host that died at it, too', async () => {
   const live = await Conductor.start({
     seed: 5,
     cluster,
-    hosts: mortal(memoryHosts(), 's2', 'command', () => armed),
+    hosts: crashingHosts(memoryHosts(), 's2', 'command', () => armed),
     onRecords: (records) => {
       for (const record of records) foldRecord(world, record);
     },

@@ -67,7 +67,7 @@ export function readBody(given: string, holds: Content): Read<{ readonly content
 function repaired(text: string): string {
   const tight = text.replace(/%(?:20|0A|0D|3E|C2%A0)|[\s>]/gi, '');
   const [body = ''] = /^\d+\.[\w-]+\.[\da-f]{8}(?!\.?\w)/.exec(tight) ?? [];
-  return isWholeBody(body) ? body : text;
+  return isCompleteBody(body) ? body : text;
 }
 
 /** Refuses a link that was damaged in transit, with advice on what to do. */
@@ -105,7 +105,7 @@ function contentOf(payload: string): unknown {
 }
 
 /** Whether a body ends with the checksum of all that comes before. */
-export const isWholeBody = (body: string): boolean =>
+export const isCompleteBody = (body: string): boolean =>
   body.slice(-8) === checksum(body.slice(0, -9));
 
 /** Returns eight hexadecimal digits. */

@@ -18,7 +18,7 @@ import {
 } from './recording-format.ts';
 
 /** The contents of a link. */
-export interface Moment {
+export interface LinkedMoment {
   readonly recording: Recording;
   /** The journal's hash at the recording's end, in the build that made the link. */
   readonly hash: string;
@@ -32,13 +32,16 @@ export type LinkMade =
   /** `recording` is the JSON to send as a file instead, because chats and mail cut long addresses off. */
   | (Refused & { readonly recording: string | null });
 
-export type LinkRead = Read<{ readonly moment: Moment }>;
+export type LinkRead = Read<{ readonly moment: LinkedMoment }>;
 
 const MARK = '#m=';
 /** Loom does not create longer links for sharing. */
-export const MADE_MAX = 16_000;
+export const SHARED_LINK_MAX = 16_000;
 
-export function writeLink({ recording, hash, build }: Moment, most = MADE_MAX): LinkMade {
+export function writeLink(
+  { recording, hash, build }: LinkedMoment,
+  most = SHARED_LINK_MAX,
+): LinkMade {
   const json = canonicalJson({ build, hash, recording });
   if (json.length > JSON_MAX) {
     const reason = t(

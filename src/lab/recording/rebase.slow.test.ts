@@ -6,13 +6,13 @@ import { must } from '../../base/assert.ts';
 import { below, between, newRng, pick, type Rng } from '../../base/rng.ts';
 import type { Command } from '../../sim/command.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
-import { rebase, type Edit } from '../../sim/rebase.ts';
+import { rebase, type RecordingEdit } from '../../sim/rebase.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { replayTo } from '../../sim/replay.ts';
 import { replayProblem } from '../../storm/run/replays.ts';
 import { divergenceOf } from './divergence.ts';
-import { startInMemory } from '../in-memory.ts';
+import { startInMemory } from '../in-memory/in-memory.ts';
 
 const COUNT = Number(process.env['LOOM_REBASES'] ?? 12);
 
@@ -41,11 +41,11 @@ async function randomRun(seed: number, rng: Rng) {
   return { recording: lab.conductor.recording(), hash: lab.hash(), records };
 }
 
-function randomEdit({ commands, end }: Recording, rng: Rng): Edit {
+function randomEdit({ commands, end }: Recording, rng: Rng): RecordingEdit {
   const index = below(rng, commands.length);
   const at = between(rng, 0, (end?.at ?? 0) + 200_000);
   const { command } = pick(rng, commands);
-  return pick<Edit>(rng, [
+  return pick<RecordingEdit>(rng, [
     { type: 'remove', index },
     { type: 'move', index, at },
     { type: 'add', command, at },
@@ -53,7 +53,7 @@ function randomEdit({ commands, end }: Recording, rng: Rng): Edit {
 }
 
 /** How many records of the original come before anything that the edit touches. */
-function untouched(records: readonly JournalRecord[], edit: Edit): number {
+function untouched(records: readonly JournalRecord[], edit: RecordingEdit): number {
   const given = records.filter(({ event }) => event.type === 'command/given');
   const removed = edit.type === 'add' ? Infinity : must(given[edit.index], 'a command').n;
   const added = edit.type === 'remove' ? Infinity : edit.at;

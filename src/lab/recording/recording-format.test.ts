@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { RECORDING_FORMAT, type Recording } from '../../sim/recording.ts';
-import { Lab } from '../lab.ts';
+import { ClusterLab } from '../lab.ts';
 import first from './testdata/recording-1.json';
 import {
   canonicalJson,
@@ -16,7 +16,7 @@ import {
 let real: Recording;
 
 beforeAll(async () => {
-  const lab = new Lab({ loom: 'test', build: 'test' });
+  const lab = new ClusterLab({ loom: 'test', build: 'test' });
   const hosts = memoryHosts();
   const cluster = {
     stores: 3,

@@ -11,7 +11,7 @@ import {
   STORES_AT_START,
   type ClusterConfig,
 } from '../../sim/cluster-config.ts';
-import { compareKeys, type InputKey } from '../../sim/key.ts';
+import { compareKeys, type InputKey } from '../../sim/input-key.ts';
 import {
   RECORDING_FORMAT,
   SEED_MAX,
@@ -25,7 +25,7 @@ import type { DiskImage } from '../../tikv/disk.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { COMMANDS } from '../commands/all.ts';
-import { bytes, count, inputKey, labels, listOf, node, time, whole } from '../commands/atoms.ts';
+import { bytes, count, inputKey, labels, listOf, node, time, integer } from '../commands/atoms.ts';
 import { edition, rule } from '../commands/settings.ts';
 import { problemWords } from '../syntax/field-path.ts';
 import { readShape } from '../syntax/schema-problem.ts';
@@ -35,7 +35,7 @@ import { DISTANCES_MAX } from '../../sim/geography.ts';
 import { latencyProblem } from '../../sim/commands/network.ts';
 
 /** Longer input is refused before parsing. gate.ts limits the size of a running cluster's own recording. */
-const LONGEST = 256 * 1024 * 1024;
+const TEXT_LENGTH_MAX = 256 * 1024 * 1024;
 
 /** A successful result, or the reason for a refusal. */
 export type Read<T> = ({ readonly ok: true } & T) | Refused;
@@ -55,11 +55,11 @@ export interface RecordingFile {
 
 /** Parses and validates a recording, given as JSON text or as data. */
 export function readRecording(given: unknown): Read<RecordingFile> {
-  if (typeof given === 'string' && given.length > LONGEST)
+  if (typeof given === 'string' && given.length > TEXT_LENGTH_MAX)
     return refuse(
       t('The recording has {length} characters, and Loom reads at most {most}.', {
         length: given.length,
-        most: LONGEST,
+        most: TEXT_LENGTH_MAX,
       }),
     );
   const text = typeof given === 'string' ? given : textOfData(given);
@@ -184,8 +184,8 @@ const possibleDistance = v.pipe(
 );
 
 const cluster = v.strictObject({
-  stores: whole(1, STORES_AT_START),
-  clients: whole(1, CLIENTS_MAX),
+  stores: integer(1, STORES_AT_START),
+  clients: integer(1, CLIENTS_MAX),
   joined: v.exactOptional(listOf(v.strictTuple([node, labels]), STORE_NUMBER_MAX)),
   settings,
   geography: v.exactOptional(
@@ -248,7 +248,7 @@ const RecordingSchema: v.GenericSchema<unknown, WithHash> = v.strictObject({
   format: v.literal(RECORDING_FORMAT),
   edition: v.optional(edition, FIRST_EDITION),
   hash: v.exactOptional(v.pipe(v.string(notAHash), v.regex(HASH, notAHash))),
-  seed: whole(0, SEED_MAX),
+  seed: integer(0, SEED_MAX),
   cluster,
   base: v.exactOptional(v.array(v.strictTuple([node, image]))),
   commands: v.array(
@@ -335,11 +335,11 @@ function commandsProblem(commands: Recording['commands'], known: NodeId[]): stri
   let before = { at: 0, after: null as InputKey | null };
   for (const [i, timed] of commands.entries()) {
     if (timed.command.type === 'join') known.push(timed.command.node);
-    const stranger = nodesOf(timed.command).find((id) => !known.includes(id));
-    if (stranger !== undefined)
+    const unknownNode = nodesOf(timed.command).find((id) => !known.includes(id));
+    if (unknownNode !== undefined)
       return t('commands[{index}]: there is no node {node} in this cluster.', {
         index: i,
-        node: stranger,
+        node: unknownNode,
       });
     if (isBefore(timed, before))
       return t('commands[{index}]: its time is before the previous command.', { index: i });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { printCommand } from '../commands/print-command.ts';
 import { readLine } from '../console/console.ts';
-import { startInMemory } from '../in-memory.ts';
+import { startInMemory } from '../in-memory/in-memory.ts';
 import { KEY_BYTES_MAX } from './limits.ts';
 import { readScript } from './script.ts';
 

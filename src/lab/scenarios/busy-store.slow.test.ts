@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
 import { runAll } from '../../testing/harness/drivers/lab-of.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
-import { startInMemory } from '../in-memory.ts';
+import { startInMemory } from '../in-memory/in-memory.ts';
 
 type Events = <Type extends LoomEvent['type']>(
   type: Type,

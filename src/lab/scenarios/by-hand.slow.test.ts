@@ -6,27 +6,27 @@ import { replayProblem } from '../../storm/run/replays.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { withSaves } from '../../testing/harness/drivers/replays.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
-import type { Lab } from '../lab.ts';
+import type { ClusterLab } from '../lab.ts';
 
 /** Runs the lines, and gives each the time to take effect. */
-const play = (lab: Lab, ...lines: string[]) =>
+const play = (lab: ClusterLab, ...lines: string[]) =>
   runAll(
     lab,
     lines.flatMap((line) => [line, 'wait 600ms']),
   );
 
 /** Transaction A has written to two Regions, and is still open. Its commit will be operation 4. */
-async function writing(mode = '', records: JournalRecord[] = []): Promise<Lab> {
+async function writing(mode = '', records: JournalRecord[] = []): Promise<ClusterLab> {
   const lab = await labOf(3, { clients: 3 }, (more) => void records.push(...more));
   await runAll(lab, ["wait until {leader('r1')}", 'wait 1s', 'split bob --txn', 'wait 2s']);
   await play(lab, `begin ${mode} as A`, 'put ann 1', 'put bob 1');
   return lab;
 }
 
-const txn = (lab: Lab, name: string) =>
+const txn = (lab: ClusterLab, name: string) =>
   lab.world.transactions.list.find((each) => each.name === name);
-const lastOf = (lab: Lab, client: string) => lab.world.clients[client]?.ended.at(-1);
-const textOf = async (lab: Lab, line: string) => {
+const lastOf = (lab: ClusterLab, client: string) => lab.world.clients[client]?.ended.at(-1);
+const textOf = async (lab: ClusterLab, line: string) => {
   const answer = await lab.run(line);
   return 'text' in answer ? answer.text : '';
 };
@@ -87,7 +87,7 @@ test('read committed waits at a lock under its own name, and sees its own writes
 
 describe('a key is read before and after a commit, at both levels', () => {
   const records: JournalRecord[] = [];
-  let lab: Lab;
+  let lab: ClusterLab;
   beforeAll(async () => {
     lab = await writing('', records);
     await play(lab, 'c2: begin read-committed as B', 'c3: begin pessimistic as C');

@@ -3,22 +3,22 @@
 // journal.
 
 import { expect, test } from 'vitest';
-import { leaderOf } from '../../projections/topics/cluster/questions.ts';
+import { leaderOf } from '../../projections/topics/cluster/selectors.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { replay } from '../../sim/replay.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
-import type { Lab } from '../lab.ts';
+import type { ClusterLab } from '../lab.ts';
 
-const start = async (): Promise<Lab> => {
+const start = async (): Promise<ClusterLab> => {
   const lab = await labOf(7, { stores: 3, clients: 1 });
   await runAll(lab, ["wait until {leader('r1')}", 'wait 300ms', 'put a 1', 'wait 500ms']);
   return lab;
 };
-const leader = (lab: Lab): string => leaderOf(lab.world, 1)?.store ?? '';
-const logs = (lab: Lab): number[] =>
+const leader = (lab: ClusterLab): string => leaderOf(lab.world, 1)?.store ?? '';
+const logs = (lab: ClusterLab): number[] =>
   Object.values(lab.world.replicas).map((regions) => regions[1]?.log.lastIndex ?? 0);
 
-async function ended(lab: Lab, line: string, within: string): Promise<unknown> {
+async function ended(lab: ClusterLab, line: string, within: string): Promise<unknown> {
   const answer = await lab.run(line);
   if (!answer.ok || answer.kind !== 'command') throw new Error(`not taken: ${line}`);
   await lab.until(`op(${answer.op}).ended`, { within });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { longTimeout } from '../../projections/explanations/why/blame/settings.ts';
 import { settingsProblem, type SettingChanges } from '../../tikv/config.ts';
-import { startInMemory } from '../in-memory.ts';
-import { askedOf } from '../why-asked.ts';
+import { startInMemory } from '../in-memory/in-memory.ts';
+import { queryOf } from '../explain/why-context.ts';
 
 const MAX = 'raftstore.raft-max-election-timeout-ticks';
 const FINE_TICKS: SettingChanges = {
@@ -35,5 +35,5 @@ test.each([
   [{ [MAX]: 100 }, MAX],
 ])('with %j, why blames a late election on %s', async (settings, blamed) => {
   const { world, journal } = await startInMemory({ cluster: { settings } });
-  expect(longTimeout(askedOf(world, journal, 0), 0)).toBe(blamed);
+  expect(longTimeout(queryOf(world, journal, 0), 0)).toBe(blamed);
 });

@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { headlineLinks } from '../../projections/explanations/actions/headline-links.ts';
-import { brokenInvariant } from '../../projections/explanations/narrator/troubles.ts';
+import { narrateViolation } from '../../projections/explanations/narrator/cluster-problems.ts';
 import { storyOf } from '../../projections/explanations/story/story.ts';
-import { witnessOf } from '../../projections/topics/rules/witness-words.ts';
+import { evidenceOf } from '../../projections/topics/rules/evidence-words.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import { sameId } from '../../sim/record-id.ts';
@@ -34,7 +34,7 @@ test('the evidence of a lost update names the key and both transactions', async 
   const evidence = records.filter(({ id }) =>
     violations[0]?.witnesses.some((each) => sameId(each, id)),
   );
-  expect(evidence.map((record) => witnessOf(lab.world, record).words)).toEqual([
+  expect(evidence.map((record) => evidenceOf(lab.world, record).words)).toEqual([
     'S3 committed ann for transaction B',
     'S3 committed ann for transaction C',
   ]);
@@ -44,7 +44,7 @@ test('the headline and the story of a failed check lead to the rule that was swi
   const { lab, violations } = await judged(LOST_UPDATE);
   const violation = violations[0]!;
   const { record, at } = violation;
-  expect(headlineLinks(lab.world, brokenInvariant(violation)).why).toEqual({
+  expect(headlineLinks(lab.world, narrateViolation(violation)).why).toEqual({
     type: 'event',
     key: `${record}`,
   });

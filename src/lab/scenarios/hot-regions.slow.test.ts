@@ -1,14 +1,14 @@
 // Tests the load that is reported to PD, and how PD reacts. Most cases also run in edition 5, which gets them wrong.
 import { expect, test } from 'vitest';
-import { evenBorders, PEOPLE } from '../../base/people.ts';
-import { leaderOf } from '../../projections/topics/cluster/questions.ts';
+import { evenSplitKeys, PEOPLE } from '../../base/people.ts';
+import { leaderOf } from '../../projections/topics/cluster/selectors.ts';
 import { measureTraffic } from '../../projections/topics/traffic/measure.ts';
 import { TRAFFIC_CLUSTER } from '../../projections/topics/traffic/traffic-cluster.ts';
 import type { LoomEvent } from '../../sim/record.ts';
 import { runAll } from '../../testing/harness/drivers/lab-of.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
-import { startInMemory } from '../in-memory.ts';
-import type { Lab } from '../lab.ts';
+import { startInMemory } from '../in-memory/in-memory.ts';
+import type { ClusterLab } from '../lab.ts';
 import { hotRegions, storeFlow } from '../pd-ctl/pd-select.ts';
 
 /** Runs the lines once S1 leads and every name is written. A store serves 20 requests a second. */
@@ -16,7 +16,7 @@ async function after(
   edition: number,
   lines: readonly string[],
   changes: SettingChanges = {},
-): Promise<{ lab: Lab; events: LoomEvent[] }> {
+): Promise<{ lab: ClusterLab; events: LoomEvent[] }> {
   const events: LoomEvent[] = [];
   const settings = { ...TRAFFIC_CLUSTER.settings, 'cpu.request-time': 50, ...changes };
   const lab = await startInMemory({
@@ -34,14 +34,14 @@ async function after(
   return { lab, events };
 }
 
-const split = (parts: number): string => `split-at-leader r1 ${evenBorders(parts).join(' ')}`;
+const split = (parts: number): string => `split-at-leader r1 ${evenSplitKeys(parts).join(' ')}`;
 
 const hotMoves = (events: readonly LoomEvent[]): number =>
   events.filter(
     (event) => event.type === 'pd/operator-created' && event.operator.kinds.includes('hot-region'),
   ).length;
 
-const readsAt = ({ world }: Lab): number[] =>
+const readsAt = ({ world }: ClusterLab): number[] =>
   [1, 2, 3].map((id) => storeFlow(world, id).readKeysRate);
 
 test.each([

@@ -1,24 +1,24 @@
 import { expect, test, vi } from 'vitest';
 import { equalPlain } from '../../base/plain.ts';
-import { between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
+import { between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
 import { StoreNode } from '../../tikv/node/store-node.ts';
-import { startInMemory } from '../in-memory.ts';
-import type { Lab } from '../lab.ts';
+import { startInMemory } from '../in-memory/in-memory.ts';
+import type { ClusterLab } from '../lab.ts';
 import { sampled } from '../../testing/harness/whole-matrix.ts';
 
 const SEEDS = sampled(2, 8);
 
-function denseCluster(seed: number, fixed: SettingChanges = {}): Promise<Lab> {
+function denseCluster(seed: number, fixed: SettingChanges = {}): Promise<ClusterLab> {
   const rng = newRng(seed, 'settings');
   const settings = {
     'raftstore.raft-base-tick-interval': pick(rng, [1, 1, 2, 5]),
     'raftstore.raft-heartbeat-ticks': between(rng, 10, 75),
     'raftstore.raft-election-timeout-ticks': between(rng, 100, 150),
     'raftstore.raft-store-max-leader-lease': 90,
-    'raftstore.prevote': luck(rng, 500_000),
-    'raftstore.check-quorum': luck(rng, 500_000),
-    'raftstore.hibernate-regions': luck(rng, 150_000),
+    'raftstore.prevote': chance(rng, 500_000),
+    'raftstore.check-quorum': chance(rng, 500_000),
+    'raftstore.hibernate-regions': chance(rng, 150_000),
     'raftstore.raft-log-gc-count-limit': 9,
     'network.latency': between(rng, 2, 20),
     'network.jitter': 1,

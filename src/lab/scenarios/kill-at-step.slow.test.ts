@@ -1,7 +1,7 @@
 // Tests a client that is killed at each step of its commit: what it leaves behind, and how that is resolved.
 // @ci
 import { expect, test } from 'vitest';
-import { brokenThings } from '../../projections/topics/network/broken.ts';
+import { activeFaults } from '../../projections/topics/network/active-faults.ts';
 import { versionsOn } from '../../projections/state/mvcc.ts';
 import { commitMoment } from '../../projections/topics/transactions/commit-step-words.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
@@ -10,7 +10,7 @@ import { replay } from '../../sim/replay.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { inCuts, withSaves } from '../../testing/harness/drivers/replays.ts';
 import { COMMIT_STEPS, type CommitStep } from '../../tikv/client/commit-step.ts';
-import type { Lab } from '../lab.ts';
+import type { ClusterLab } from '../lab.ts';
 
 const STEPS = [
   "wait until {leader('r1')}",
@@ -25,14 +25,14 @@ const STEPS = [
 ];
 
 /** Two accounts, each in a Region of its own. */
-async function bankOf(records: JournalRecord[] = []): Promise<Lab> {
+async function bankOf(records: JournalRecord[] = []): Promise<ClusterLab> {
   const lab = await labOf(3, { clients: 2 }, (more) => void records.push(...more));
   await runAll(lab, STEPS);
   return lab;
 }
 
 /** `locked`, or the newest value, on the leader. */
-function account(lab: Lab, key: string): string | undefined {
+function account(lab: ClusterLab, key: string): string | undefined {
   const { transactions } = lab.world;
   const rows = ['s1', 's2', 's3'].map((store) => versionsOn(transactions, store, key));
   expect(new Set(rows.map((row) => row?.lock?.startTs)).size).toBe(1);
@@ -41,7 +41,7 @@ function account(lab: Lab, key: string): string | undefined {
     : 'locked';
 }
 
-const read = async (lab: Lab): Promise<string> => {
+const read = async (lab: ClusterLab): Promise<string> => {
   await runAll(lab, ['c2: read ann bob', 'wait until {quiet()}', 'wait 1s']);
   const outcome = lab.world.clients['c2']?.ended.at(-1)?.outcome;
   return outcome?.status === 'ok' && outcome.result.type === 'read'
@@ -62,7 +62,7 @@ test.each(LEFT)('%s: ann %s, bob %s, and then %s', async (step, ann, bob, after)
   const lab = await bankOf(records);
   await runAll(lab, [`kill c1 at ${step}`]);
   expect(lab.world.clients['c1']?.trap).toBe(step);
-  expect(brokenThings(lab.world)).toMatchObject([
+  expect(activeFaults(lab.world)).toMatchObject([
     { fault: { type: 'trap', node: 'c1' }, mend: [{ type: 'kill-at', node: 'c1', step: null }] },
   ]);
   records.length = 0;
@@ -130,7 +130,7 @@ test('a client that is spared goes on, also in the middle of its locks', async (
   await runAll(lab, ["wait until {seen('client/txn-prewriting')}", 'disarm c1']);
   await runAll(lab, ['wait until {quiet()}']);
   expect(lab.world.clients['c1']?.ended.at(-1)?.outcome?.status).toBe('ok');
-  expect(brokenThings(lab.world)).toEqual([]);
+  expect(activeFaults(lab.world)).toEqual([]);
 });
 
 test('keys in one Region have nothing between their locks: the trap waits', async () => {

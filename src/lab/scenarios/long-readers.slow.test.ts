@@ -3,7 +3,7 @@
 // @ci
 import { expect, test } from 'vitest';
 import {
-  type Lab,
+  type ClusterLab,
   labAfter,
   problemsOf,
   type ScriptStep,
@@ -74,7 +74,7 @@ const CASES: [
   ],
 ];
 
-const lastOutcome = ({ world }: Lab) => world.clients.c1?.ended.at(-1)?.outcome;
+const lastOutcome = ({ world }: ClusterLab) => world.clients.c1?.ended.at(-1)?.outcome;
 
 test.for(CASES)('a reader still reads although %s', async ([, rule, steps, isJudged, more]) => {
   const settings = { 'raftstore.hibernate-regions': true, ...more };

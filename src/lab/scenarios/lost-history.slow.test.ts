@@ -7,7 +7,7 @@ import { checkLinearizable } from '../../sim/judges/linearizable.ts';
 import { operationHistoryOf } from '../../sim/judges/operation-history.ts';
 import { runAll } from '../../testing/harness/drivers/lab-of.ts';
 import {
-  type Lab,
+  type ClusterLab,
   labAfter,
   membersOf,
   problemsOf,
@@ -33,7 +33,7 @@ const move = (region: number, from: number, to: number): ScriptStep[] => [
 ];
 
 /** The value that a client reads, or how its read ended. */
-async function read(lab: Lab, key: string): Promise<unknown> {
+async function read(lab: ClusterLab, key: string): Promise<unknown> {
   await runAll(lab, [`get ${key}`]);
   await lab.pass(4_000_000);
   const { ended = [], open = [] } = lab.world.clients.c1 ?? {};
@@ -41,7 +41,7 @@ async function read(lab: Lab, key: string): Promise<unknown> {
   return outcome?.status === 'ok' && 'value' in outcome.result ? outcome.result.value : 'no answer';
 }
 
-const lastStage = ({ world }: Lab) => world.recovery.run?.stages.at(-1);
+const lastStage = ({ world }: ClusterLab) => world.recovery.run?.stages.at(-1);
 
 /** With all rules on, one recovery preserves ann. Returns that lab, and what a client reads without `rule`. */
 async function compare(
@@ -279,11 +279,11 @@ test('PD drops the late heartbeat of a failed leader', async () => {
 });
 
 /** S3 freezes the source and never gets CommitMerge, but the tombstone on S2 tells it of the merge. */
-const TOLD_SOURCE = [...ANN, 'split m', 3, 'cut s1 s3', 'merge r1001 r1', 4];
+const NOTIFIED_SOURCE = [...ANN, 'split m', 3, 'cut s1 s3', 'merge r1001 r1', 4];
 
 test('news of a merge that is lost does not end its source', async () => {
   const { without } = await compare('raftstore/distrust-lost-news', [
-    ...TOLD_SOURCE,
+    ...NOTIFIED_SOURCE,
     ...lose(1, 2),
     4,
   ]);
@@ -348,7 +348,7 @@ test.each([
 test('PD forgets a Region whose listed voter is alive, but no longer has it', async () => {
   // The first recovery wipes the source, and the second one gives its keys an empty Region.
   const wiping = ['raftstore/distrust-lost-news', 'raftstore/outrank-tombstones'];
-  const steps = [...TOLD_SOURCE, ...lose(1, 2), 6, recover(1, 2), 3];
+  const steps = [...NOTIFIED_SOURCE, ...lose(1, 2), 6, recover(1, 2), 3];
   const routed = async (broken: string[]) =>
     Object.keys((await labAfter(steps, broken)).world.pd.regions);
   expect(await routed(wiping)).toEqual(['1', expect.not.stringMatching('1001')]);
@@ -417,7 +417,7 @@ test.each<[string, ScriptStep[], ScriptStep[], object]>([
 
 /** S3 has missed its removal and has the last copy, and S2 has a tombstone. */
 const LAST_COPY = [...ANN, 'kill s3', ...move(1, 3, 4), ...move(1, 2, 5)];
-const TOLD_LATE = ['hold all from s2 to s3', 'restart s3', 3];
+const NOTIFIED_LATE = ['hold all from s2 to s3', 'restart s3', 3];
 const GIVEN_UP = "wait until {['s1', 's4', 's5'].every(s => store(s).pd != 'Up')}";
 const TELL = ['release all from s2 to s3', 1];
 
@@ -425,7 +425,14 @@ test.each<[string, ScriptStep[], ScriptStep[]]>([
   ['overtakes the plan', [], TELL],
   ['arrives while the store cannot hear PD', ['cut pd1 s3'], [...TELL, 'heal']],
 ])('the last copy stays if the news of its removal %s', async (_what, before, after) => {
-  const lost = [...LAST_COPY, 'cut s1 s3', ...TOLD_LATE, ...before, ...destroy(1, 4, 5), GIVEN_UP];
+  const lost = [
+    ...LAST_COPY,
+    'cut s1 s3',
+    ...NOTIFIED_LATE,
+    ...before,
+    ...destroy(1, 4, 5),
+    GIVEN_UP,
+  ];
   const settings = { ...ON_THREE, stores: 5 };
   const rule = 'raftstore/removal-lease';
   const { without } = await compare(rule, [...lost, recover(1, 4, 5), ...after, 12], settings);
@@ -448,9 +455,9 @@ test('if PD has missed the moves too, the forecast promises nothing until the su
     1,
   ];
   const unheard = [...ANN, 'kill s3', 'hold region-heartbeat', ...moves];
-  const lost = [...unheard, ...destroy(1, 4, 5), ...TOLD_LATE, 0.5, recover(1, 4, 5)];
+  const lost = [...unheard, ...destroy(1, 4, 5), ...NOTIFIED_LATE, 0.5, recover(1, 4, 5)];
   const settings = { ...BY_HAND, stores: 5 };
-  const forecast = ({ world }: Lab) => forecastText(forecastRecovery(world, [1, 4, 5]));
+  const forecast = ({ world }: ClusterLab) => forecastText(forecastRecovery(world, [1, 4, 5]));
   const reported = "wait until {count('pd/recovery-stage') > 1}";
   const early = await labAfter(lost, [], settings);
   expect(forecast(early)).toMatch(/not certain yet.\nS3 missed a change to Region 1/);

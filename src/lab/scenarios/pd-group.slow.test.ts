@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { narrate } from '../../projections/explanations/narrator/narrate.ts';
 import { withSaves } from '../../testing/harness/drivers/replays.ts';
-import { wrongSentences } from '../../testing/harness/oracles/guide-oracle.ts';
+import { wrongSentences } from '../../testing/harness/oracles/sentence-oracle.ts';
 import { JournalFacts } from '../../testing/harness/oracles/journal-facts.ts';
 import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';

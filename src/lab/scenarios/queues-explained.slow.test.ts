@@ -3,7 +3,7 @@
 // @ci
 import { expect, test } from 'vitest';
 import { narrate } from '../../projections/explanations/narrator/narrate.ts';
-import { isOnlyMoment } from '../../projections/explanations/why/answer/brief.ts';
+import { isOnlyMoment } from '../../projections/explanations/why/answer/summary.ts';
 import { filterFor } from '../../projections/pictures/spacetime/focus.ts';
 import { TraceWriter } from '../../projections/pictures/spacetime/perfetto.ts';
 import { partsOf } from '../../projections/topics/trace/parts.ts';
@@ -11,7 +11,7 @@ import { TRAFFIC_CLUSTER } from '../../projections/topics/traffic/traffic-cluste
 import type { JournalRecord } from '../../sim/record.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { plainSpaces, whyOf } from '../../testing/harness/drivers/why-of.ts';
-import { Truth } from '../../testing/harness/oracles/why-oracle-truth.ts';
+import { GroundTruth } from '../../testing/harness/oracles/why-oracle-truth.ts';
 import { flawsOf, flawsOfClaim } from '../../testing/harness/oracles/why-oracle.ts';
 
 /** S1 leads the first Region. */
@@ -20,7 +20,7 @@ async function after(lines: string) {
   const lab = await labOf(1, TRAFFIC_CLUSTER, (some) => void records.push(...some));
   const run = (more: string) => runAll(lab, more.split('; '));
   await run(`wait 200ms; set-timer r1 s1 1100ms s2 1900ms s3 1900ms; wait 2800ms; ${lines}`);
-  const truth = new Truth();
+  const truth = new GroundTruth();
   const checked = async (op: number) => {
     const answer = await whyOf(lab, `why op ${op}`);
     truth.follow(records);

@@ -2,7 +2,7 @@
 // behaviors.
 // @ci
 import { expect, test } from 'vitest';
-import { valueIn } from '../../projections/topics/clients/unseen.ts';
+import { valueIn } from '../../projections/topics/clients/other-key-space.ts';
 import { endedWords } from '../../projections/topics/clients/outcome-words.ts';
 import { operationHistoryOf } from '../../sim/judges/operation-history.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';

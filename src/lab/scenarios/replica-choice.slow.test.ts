@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest';
 import { isStaleRead } from '../../projections/topics/transactions/staleness.ts';
 import {
-  type Lab,
+  type ClusterLab,
   labAfter,
   problemsOf,
   type ScriptStep,
@@ -26,7 +26,7 @@ const labWith = (steps: ScriptStep[], broken: string[] = [], settings = {}) =>
   });
 
 /** The stores that were asked, and the value or `failed`. */
-async function courseOf(lab: Lab, line: string) {
+async function courseOf(lab: ClusterLab, line: string) {
   const from = lab.world.records;
   await runAll(lab, [line, DONE]);
   const words = lab.journal.since(from).flatMap(({ event }) => {

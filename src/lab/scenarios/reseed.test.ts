@@ -4,10 +4,10 @@ import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { rebase } from '../../sim/rebase.ts';
 import { planOf } from '../../sim/recording.ts';
-import { startInMemory, type InMemory } from '../in-memory.ts';
-import type { Lab } from '../lab.ts';
+import { startInMemory, type InMemory } from '../in-memory/in-memory.ts';
+import type { ClusterLab } from '../lab.ts';
 
-async function labAfter(lines: string, options: InMemory = {}): Promise<Lab> {
+async function labAfter(lines: string, options: InMemory = {}): Promise<ClusterLab> {
   const lab = await startInMemory(options);
   for (const line of lines.split('; ')) expect(await lab.run(line)).toMatchObject({ ok: true });
   return lab;

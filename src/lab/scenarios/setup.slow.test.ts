@@ -6,20 +6,20 @@ import { linkKey } from '../../projections/state/world.ts';
 import { isSetup } from '../../sim/mark.ts';
 import { labOf, labOfRecording, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { printCommand } from '../commands/print-command.ts';
-import type { Lab } from '../lab.ts';
+import type { ClusterLab } from '../lab.ts';
 
-async function labAfter(...lines: string[]): Promise<Lab> {
+async function labAfter(...lines: string[]): Promise<ClusterLab> {
   const lab = await labOf(7, { clients: 1, settings: { 'network.latency': 30 } });
   await runAll(lab, ["wait until {leader('r1')}", 'wait 2s', ...lines, 'wait 1s']);
   return lab;
 }
 
-const ownLines = (lab: Lab): string[] =>
+const ownLines = (lab: ClusterLab): string[] =>
   lab.conductor
     .recording()
     .commands.flatMap((each) => (isSetup(each) ? [] : printCommand(each.command)));
 
-const msFromS1 = ({ world }: Lab, ...nodes: string[]): number[] =>
+const msFromS1 = ({ world }: ClusterLab, ...nodes: string[]): number[] =>
   nodes.map((to) => (world.links[linkKey('s1', to)]?.latency ?? 0) / 1000);
 
 test('a stale read in the client’s zone is far faster than a read from the leader', async () => {

@@ -5,7 +5,7 @@ import { deepFreeze } from '../../base/plain.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { planOf } from '../../sim/recording.ts';
-import { startInMemory } from '../in-memory.ts';
+import { startInMemory } from '../in-memory/in-memory.ts';
 
 test.each(['now > 777', "leader('r1') != null", "seen('raft/voted') && now % 100 > 90"])(
   'a wait for %s stops at the first input after which it holds',

@@ -2,7 +2,7 @@
 // once it recovers.
 
 import { expect, test } from 'vitest';
-import { leaderOf } from '../../projections/topics/cluster/questions.ts';
+import { leaderOf } from '../../projections/topics/cluster/selectors.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';

@@ -11,7 +11,7 @@ import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { planOf } from '../../sim/recording.ts';
 import { measureTraffic } from '../../projections/topics/traffic/measure.ts';
 import { TRAFFIC_CLUSTER } from '../../projections/topics/traffic/traffic-cluster.ts';
-import { startInMemory } from '../in-memory.ts';
+import { startInMemory } from '../in-memory/in-memory.ts';
 import { sampled } from '../../testing/harness/whole-matrix.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
 

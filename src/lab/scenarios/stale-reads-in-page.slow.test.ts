@@ -7,30 +7,30 @@ import { oracleOf } from '../../projections/pictures/figures/timestamps/oracle.t
 import { narrate } from '../../projections/explanations/narrator/narrate.ts';
 import { isHeartbeat, traitsOf } from '../../projections/topics/network/message-kind.ts';
 import { clientCard } from '../../projections/pictures/cluster/client-card.ts';
-import { isRoutine } from '../../projections/pictures/cluster/message-look.ts';
+import { isRoutine } from '../../projections/pictures/cluster/message-style.ts';
 import { raftRegionText } from '../../projections/topics/raft/raft-text.ts';
-import { Routine } from '../../projections/pictures/spacetime/routine.ts';
+import { RoutineFilter } from '../../projections/pictures/spacetime/routine.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { runAll } from '../../testing/harness/drivers/lab-of.ts';
-import { firstVisit, undoNewest } from '../../testing/harness/drivers/visitor.ts';
+import { firstVisit, undoNewest } from '../../testing/harness/drivers/new-user.ts';
 import { namesOf } from '../console/completions.ts';
 import { readLine } from '../console/console.ts';
-import { meantBy } from '../console/meant-line.ts';
-import type { Lab } from '../lab.ts';
+import { suggestionFor } from '../console/suggested-line.ts';
+import type { ClusterLab } from '../lab.ts';
 
-async function after(lines: string, records: JournalRecord[] = []): Promise<Lab> {
+async function after(lines: string, records: JournalRecord[] = []): Promise<ClusterLab> {
   const lab = await firstVisit(7, (batch) => void records.push(...batch));
   await runAll(lab, [...lines.split('; '), 'wait 1s']);
   return lab;
 }
 
-function told({ world }: Lab): string {
+function told({ world }: ClusterLab): string {
   const { what, then } = narrate(world, world.at);
   return `${what} ${then}`;
 }
 
-const card = ({ world }: Lab) => clientCard(world, 'c1', world.at);
-const steps = (lab: Lab): string =>
+const card = ({ world }: ClusterLab) => clientCard(world, 'c1', world.at);
+const steps = (lab: ClusterLab): string =>
   card(lab)
     .steps.map(({ words }) => words)
     .join(' | ');
@@ -111,7 +111,8 @@ test('a store that is cut off from the others is not said to hold up a stale rea
 
 test('the line that was probably meant keeps its options', async () => {
   const lab = await after('put own 1');
-  const meant = (line: string) => meantBy(lab.world, readLine(line, namesOf(lab.world)))?.line;
+  const meant = (line: string) =>
+    suggestionFor(lab.world, readLine(line, namesOf(lab.world)))?.line;
   expect(meant('read ann --stale 3s --store s2')).toBe('try read ann --stale 3s --store s2');
   expect(meant('read ann --path lease')).toBe('get ann --path lease');
   expect(meant('read own --stale 3s')).toBeNull();
@@ -125,7 +126,7 @@ test('an idle cluster with resolved-ts adds nothing to Messages or to the figure
   const records: JournalRecord[] = [];
   const { world } = await after(`${ON}; wait 5s`, records);
   const since = world.at - 3_000_000;
-  const routine = new Routine();
+  const routine = new RoutineFilter();
   const drawn = records.filter(
     ({ at, event }) =>
       event.type === 'network/sent' &&

@@ -4,15 +4,15 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { endedWords } from '../../projections/topics/clients/outcome-words.ts';
-import { operation } from '../../projections/topics/cluster/questions.ts';
+import { operation } from '../../projections/topics/cluster/selectors.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { LoomEvent } from '../../sim/record.ts';
 import { labOf, labOfRecording, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { composeTs, physicalOf } from '../../tikv/mvcc/timestamp.ts';
-import { clientOf } from '../client/ask.ts';
-import type { Lab } from '../lab.ts';
+import { clientOf } from '../client/send-request.ts';
+import type { ClusterLab } from '../lab.ts';
 
-let lab: Lab;
+let lab: ClusterLab;
 const run = (...lines: string[]) => runAll(lab, lines);
 const DONE = 'wait until {ops().every(o => o.ended)}';
 const write = (pair: string, mode = '') => run(`begin ${mode}`, `put ${pair}`, 'commit', DONE);

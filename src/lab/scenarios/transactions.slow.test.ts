@@ -6,19 +6,19 @@ import { below, between, newRng, type Rng } from '../../base/rng.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { replay } from '../../sim/replay.ts';
 import type { ClientOutcome } from '../../tikv/client/request.ts';
-import { operation } from '../../projections/topics/cluster/questions.ts';
-import type { Lab } from '../lab.ts';
-import { startInMemory } from '../in-memory.ts';
+import { operation } from '../../projections/topics/cluster/selectors.ts';
+import type { ClusterLab } from '../lab.ts';
+import { startInMemory } from '../in-memory/in-memory.ts';
 import { sampled } from '../../testing/harness/whole-matrix.ts';
 
-async function labOf(seed = 7): Promise<Lab> {
+async function labOf(seed = 7): Promise<ClusterLab> {
   const lab = await startInMemory({ seed, cluster: { clients: 3 } });
   await lab.until("leader('r1')");
   return lab;
 }
 
 /** Issues all the lines at once, and returns their operation numbers. */
-async function give(lab: Lab, ...lines: string[]): Promise<number[]> {
+async function issue(lab: ClusterLab, ...lines: string[]): Promise<number[]> {
   const ops: number[] = [];
   for (const line of lines) {
     const answer = await lab.run(line);
@@ -29,14 +29,14 @@ async function give(lab: Lab, ...lines: string[]): Promise<number[]> {
 }
 
 /** Issues the lines, and waits for the last operation to end. */
-async function told(lab: Lab, ...lines: string[]): Promise<ClientOutcome> {
-  const op = (await give(lab, ...lines)).at(-1) ?? 0;
+async function finish(lab: ClusterLab, ...lines: string[]): Promise<ClientOutcome> {
+  const op = (await issue(lab, ...lines)).at(-1) ?? 0;
   expect(await lab.until(`op(${op}).ended`, { within: '60s' })).toMatchObject({ met: true });
   return operation(lab.world, op)?.outcome as ClientOutcome;
 }
 
 const value = (text: string | null) => ({ status: 'ok', result: { type: 'get', value: text } });
-const text = async (lab: Lab, line: string): Promise<string> => {
+const text = async (lab: ClusterLab, line: string): Promise<string> => {
   const answer = await lab.run(line);
   return answer.ok && answer.kind === 'text' ? answer.text : '';
 };
@@ -44,16 +44,16 @@ const text = async (lab: Lab, line: string): Promise<string> => {
 describe('the first transaction', () => {
   test('both keys are there from the commit on, and not before', async () => {
     const lab = await labOf();
-    await give(lab, 'c2: begin as early');
+    await issue(lab, 'c2: begin as early');
     await lab.until("seen('client/txn-begun')");
-    expect(await told(lab, 'begin as t1', 'put ann 43', 'put bob 57', 'commit')).toMatchObject({
+    expect(await finish(lab, 'begin as t1', 'put ann 43', 'put bob 57', 'commit')).toMatchObject({
       status: 'ok',
       result: { type: 'commit' },
     });
-    expect(await told(lab, 'c2: get ann')).toEqual(value(null));
-    expect(await told(lab, 'c2: get bob')).toEqual(value(null));
-    expect(await told(lab, 'c2: commit', 'c2: begin', 'c2: get ann')).toEqual(value('43'));
-    expect(await told(lab, 'c2: scan a')).toMatchObject({
+    expect(await finish(lab, 'c2: get ann')).toEqual(value(null));
+    expect(await finish(lab, 'c2: get bob')).toEqual(value(null));
+    expect(await finish(lab, 'c2: commit', 'c2: begin', 'c2: get ann')).toEqual(value('43'));
+    expect(await finish(lab, 'c2: scan a')).toMatchObject({
       result: {
         pairs: [
           ['ann', '43'],
@@ -61,13 +61,13 @@ describe('the first transaction', () => {
         ],
       },
     });
-    expect(await told(lab, 'c3: get ann')).toEqual(value(null));
+    expect(await finish(lab, 'c3: get ann')).toEqual(value(null));
   });
 
   test('unnamed transactions are A, B, C, whichever client begins them', async () => {
     const lab = await labOf();
-    await told(lab, 'begin', 'put a 1', 'put b 2', 'commit');
-    await give(lab, 'c2: begin', 'c3: begin as mine', 'c1: begin');
+    await finish(lab, 'begin', 'put a 1', 'put b 2', 'commit');
+    await issue(lab, 'c2: begin', 'c3: begin as mine', 'c1: begin');
     await lab.until("count('client/txn-begun') == 4");
     const names = lab.world.transactions.list.map(({ client, name }) => `${client} ${name}`);
     expect(names.toSorted()).toEqual(['c1 A', 'c1 C', 'c2 B', 'c3 mine']);
@@ -76,15 +76,15 @@ describe('the first transaction', () => {
 
   test('it reads its own writes and its snapshot', async () => {
     const lab = await labOf();
-    await told(lab, 'begin', 'put a 1', 'put b 2', 'put c 3', 'commit');
-    await give(lab, 'begin as mine');
+    await finish(lab, 'begin', 'put a 1', 'put b 2', 'put c 3', 'commit');
+    await issue(lab, 'begin as mine');
     await lab.until("count('client/txn-begun') == 2");
-    expect(await told(lab, 'c2: begin', 'c2: put a other', 'c2: commit')).toMatchObject({
+    expect(await finish(lab, 'c2: begin', 'c2: put a other', 'c2: commit')).toMatchObject({
       status: 'ok',
     });
-    expect(await told(lab, 'get a')).toEqual(value('1'));
-    expect(await told(lab, 'put b own', 'get b')).toEqual(value('own'));
-    expect(await told(lab, 'delete c', 'put bb new', 'scan a limit 3')).toMatchObject({
+    expect(await finish(lab, 'get a')).toEqual(value('1'));
+    expect(await finish(lab, 'put b own', 'get b')).toEqual(value('own'));
+    expect(await finish(lab, 'delete c', 'put bb new', 'scan a limit 3')).toMatchObject({
       result: {
         pairs: [
           ['a', '1'],
@@ -93,11 +93,11 @@ describe('the first transaction', () => {
         ],
       },
     });
-    expect(await told(lab, 'scan b bb limit 9')).toMatchObject({
+    expect(await finish(lab, 'scan b bb limit 9')).toMatchObject({
       result: { pairs: [['b', 'own']] },
     });
-    expect(await told(lab, 'rollback mine')).toMatchObject({ status: 'ok' });
-    expect(await told(lab, 'begin', 'get b')).toEqual(value('2'));
+    expect(await finish(lab, 'rollback mine')).toMatchObject({ status: 'ok' });
+    expect(await finish(lab, 'begin', 'get b')).toEqual(value('2'));
   });
 
   test('the console shows its versions, locks and state', async () => {
@@ -105,7 +105,7 @@ describe('the first transaction', () => {
     expect(await text(lab, 'mvcc ann')).toMatch(/^ann has no version/);
     expect(await text(lab, 'locks')).toBe('No key is locked.');
     expect(await text(lab, 'txn')).toBe('No transaction has begun.');
-    await give(lab, 'begin as t1', 'put ann 43', 'put bob 57', 'commit');
+    await issue(lab, 'begin as t1', 'put ann 43', 'put bob 57', 'commit');
     await lab.until("seen('txn/prewritten')");
     expect(await text(lab, 'locks')).toMatch(
       /^ann: \d Put, primary ann, .* \d.*\nbob: \d Put, primary ann/,
@@ -125,7 +125,7 @@ describe('the first transaction', () => {
   test('what does not go is refused by name', async () => {
     const lab = await labOf();
     const reason = async (...lines: string[]) => {
-      const outcome = await told(lab, ...lines);
+      const outcome = await finish(lab, ...lines);
       return outcome.status === 'failed' ? outcome.why : outcome.status;
     };
     expect(await reason('commit')).toEqual({ type: 'no-transaction' });
@@ -134,18 +134,20 @@ describe('the first transaction', () => {
     expect(await reason('begin as a', 'begin as b')).toEqual(open);
     expect(await reason('cas k --absent 1')).toEqual(open);
     expect(await reason('commit other')).toEqual({ type: 'other-transaction', open: 'a' });
-    expect(await told(lab, 'commit')).toMatchObject({ result: { type: 'commit', commitTs: null } });
+    expect(await finish(lab, 'commit')).toMatchObject({
+      result: { type: 'commit', commitTs: null },
+    });
   });
 });
 
 describe('conflict', () => {
   test('of two that write one key the first to commit wins, and the other is told all facts', async () => {
     const lab = await labOf();
-    await give(lab, 'begin as one', 'c2: begin as two');
+    await issue(lab, 'begin as one', 'c2: begin as two');
     await lab.until("count('client/txn-begun') == 2");
-    expect(await told(lab, 'put k 1', 'commit')).toMatchObject({ status: 'ok' });
+    expect(await finish(lab, 'put k 1', 'commit')).toMatchObject({ status: 'ok' });
     const [winner] = lab.world.transactions.list;
-    const lost = await told(lab, 'c2: put k 2', 'c2: put z 2', 'c2: commit');
+    const lost = await finish(lab, 'c2: put k 2', 'c2: put z 2', 'c2: commit');
     expect(lost).toMatchObject({
       status: 'failed',
       why: {
@@ -161,7 +163,7 @@ describe('conflict', () => {
     });
     await lab.until('quiet()', { within: '20s' });
     expect(await text(lab, 'locks')).toBe('No key is locked.');
-    expect(await told(lab, 'begin', 'scan a')).toMatchObject({ result: { pairs: [['k', '1']] } });
+    expect(await finish(lab, 'begin', 'scan a')).toMatchObject({ result: { pairs: [['k', '1']] } });
     expect(lab.world.transactions.list.map(({ phase }) => phase)).toEqual([
       'committed',
       'failed',
@@ -173,15 +175,15 @@ describe('conflict', () => {
 describe('who dies in the middle', () => {
   test('the client before its primary: its locks are rolled back once their time is over', async () => {
     const lab = await labOf();
-    await told(lab, 'begin', 'put a old', 'put b old', 'commit');
-    await give(lab, 'begin', 'put a new', 'put b new', 'commit');
+    await finish(lab, 'begin', 'put a old', 'put b old', 'commit');
+    await issue(lab, 'begin', 'put a new', 'put b new', 'commit');
     await lab.until("count('txn/prewritten') == 2");
-    await give(lab, 'kill c1');
+    await issue(lab, 'kill c1');
     expect(lab.world.transactions.list.at(-1)?.phase).toBe('abandoned');
-    expect(await told(lab, 'c2: begin', 'c2: get b')).toEqual(value('old'));
+    expect(await finish(lab, 'c2: begin', 'c2: get b')).toEqual(value('old'));
     // The reader pushed it, or rolled it back; a writer waits until the lock is gone.
-    expect(await told(lab, 'c2: put b mine', 'c2: commit')).toMatchObject({ status: 'ok' });
-    expect(await told(lab, 'c3: begin', 'c3: scan a')).toMatchObject({
+    expect(await finish(lab, 'c2: put b mine', 'c2: commit')).toMatchObject({ status: 'ok' });
+    expect(await finish(lab, 'c3: begin', 'c3: scan a')).toMatchObject({
       result: {
         pairs: [
           ['a', 'old'],
@@ -195,13 +197,13 @@ describe('who dies in the middle', () => {
   test('the client after its primary: its keys are rolled forward', async () => {
     const lab = await labOf();
     await lab.run('wait 1s');
-    await give(lab, 'split b --txn');
+    await issue(lab, 'split b --txn');
     await lab.run('wait 2s');
-    await give(lab, 'begin', 'put a 1', 'put b 1', 'commit');
+    await issue(lab, 'begin', 'put a 1', 'put b 1', 'commit');
     await lab.until("seen('txn/committed')");
-    await give(lab, 'kill c1');
+    await issue(lab, 'kill c1');
     expect(await text(lab, 'locks')).toMatch(/^b: /);
-    expect(await told(lab, 'c2: begin', 'c2: get b')).toEqual(value('1'));
+    expect(await finish(lab, 'c2: begin', 'c2: get b')).toEqual(value('1'));
     // The reader knew enough to continue, and the lock is removed in the background.
     await lab.run('wait 500ms');
     expect(await text(lab, 'locks')).toBe('No key is locked.');
@@ -209,13 +211,13 @@ describe('who dies in the middle', () => {
 
   test('the leader between prewrite and commit: the locks live on, and the commit finds the next leader', async () => {
     const lab = await labOf(3);
-    const [op] = (await give(lab, 'begin', 'put a 1', 'put b 1', 'commit')).slice(-1);
+    const [op] = (await issue(lab, 'begin', 'put a 1', 'put b 1', 'commit')).slice(-1);
     await lab.until("seen('client/txn-committing')");
-    await give(lab, "kill {leader('r1')}");
+    await issue(lab, "kill {leader('r1')}");
     expect(await lab.until(`op(${op}).ended`, { within: '60s' })).toMatchObject({ met: true });
     const outcome = operation(lab.world, op as number)?.outcome;
     expect(outcome).toMatchObject({ status: 'ok', result: { type: 'commit' } });
-    expect(await told(lab, 'c2: begin', 'c2: scan a')).toMatchObject({
+    expect(await finish(lab, 'c2: begin', 'c2: scan a')).toMatchObject({
       result: {
         pairs: [
           ['a', '1'],
@@ -227,12 +229,12 @@ describe('who dies in the middle', () => {
 
   test('no leader hears the commit again: nobody can know, and a reader finds out', async () => {
     const lab = await labOf(5);
-    const [op] = (await give(lab, 'begin', 'put a 1', 'put b 1', 'commit')).slice(-1);
+    const [op] = (await issue(lab, 'begin', 'put a 1', 'put b 1', 'commit')).slice(-1);
     await lab.until("seen('txn/committed')");
-    await give(lab, 'isolate c1');
+    await issue(lab, 'isolate c1');
     expect(await lab.until(`op(${op}).ended`, { within: '90s' })).toMatchObject({ met: true });
     expect(operation(lab.world, op as number)?.outcome).toMatchObject({ status: 'undetermined' });
-    expect(await told(lab, 'c2: begin', 'c2: scan a')).toMatchObject({
+    expect(await finish(lab, 'c2: begin', 'c2: scan a')).toMatchObject({
       result: {
         pairs: [
           ['a', '1'],
@@ -247,15 +249,15 @@ const ACCOUNTS = ['ann', 'bob', 'cid', 'dan'];
 const EACH = 100;
 
 /** Money moves between accounts while stores and clients fail; every read of all accounts finds the same sum. */
-async function bank(seed: number): Promise<{ lab: Lab; sums: number[] }> {
+async function bank(seed: number): Promise<{ lab: ClusterLab; sums: number[] }> {
   const lab = await labOf(seed);
   const rng = newRng(seed, 'bank');
-  await told(lab, 'begin', ...ACCOUNTS.map((name) => `put ${name} ${EACH}`), 'commit');
+  await finish(lab, 'begin', ...ACCOUNTS.map((name) => `put ${name} ${EACH}`), 'commit');
   const sums: number[] = [];
   for (let turn = 0; turn < 10; turn++) {
     await lab.run(FAULTS[below(rng, FAULTS.length)] as string);
     await Promise.all([transfer(lab, rng, 'c1'), transfer(lab, rng, 'c2')]);
-    const all = await told(lab, 'c3: begin', 'c3: scan a');
+    const all = await finish(lab, 'c3: begin', 'c3: scan a');
     if (all.status === 'ok' && all.result.type === 'scan')
       sums.push(all.result.pairs.reduce((sum, [, money]) => sum + Number(money), 0));
     await lab.run('c3: rollback');
@@ -275,7 +277,7 @@ const FAULTS = [
   'wait 40ms',
 ];
 
-async function transfer(lab: Lab, rng: Rng, client: string): Promise<void> {
+async function transfer(lab: ClusterLab, rng: Rng, client: string): Promise<void> {
   const from = below(rng, 4);
   const to = below(rng, 3);
   const a = ACCOUNTS[from];
@@ -283,7 +285,7 @@ async function transfer(lab: Lab, rng: Rng, client: string): Promise<void> {
   const begun = await lab.run(`${client}: begin`);
   if (!begun.ok) return;
   const of = async (name: string | undefined) => {
-    const outcome = await told(lab, `${client}: txn-get ${name}`);
+    const outcome = await finish(lab, `${client}: txn-get ${name}`);
     return outcome.status === 'ok' && outcome.result.type === 'get'
       ? Number(outcome.result.value)
       : null;
@@ -293,7 +295,7 @@ async function transfer(lab: Lab, rng: Rng, client: string): Promise<void> {
   const amount = between(rng, 1, 30);
   if (here === null || there === null) await lab.run(`${client}: rollback`);
   else
-    await give(
+    await issue(
       lab,
       `${client}: txn-put ${a} ${here - amount}`,
       `${client}: txn-put ${b} ${there + amount}`,
@@ -302,7 +304,7 @@ async function transfer(lab: Lab, rng: Rng, client: string): Promise<void> {
 }
 
 /** A store's rows for each key, regardless of how and when they arrived. */
-const rowsOn = (lab: Lab, store: string) =>
+const rowsOn = (lab: ClusterLab, store: string) =>
   (lab.world.transactions.versions[store] ?? [])
     .map(({ changedAt: _at, ...rows }) => rows)
     .toSorted((a, b) => (a.key < b.key ? -1 : 1));

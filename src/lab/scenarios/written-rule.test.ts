@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { standingFaults } from '../../sim/standing-faults.ts';
+import { activeFaultCommands } from '../../sim/active-faults.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { replayProblem } from '../../storm/run/replays.ts';
 import { culpritOf } from '../../projections/topics/rules/written-words.ts';
@@ -25,7 +25,7 @@ test('a written rule decides, is explained, survives a restart and a checkpoint,
   expect(await replayProblem(recording, lab.hash())).toBeNull();
   expect(await withSaves(recording, 1)).toBe(lab.hash());
   const command = { type: 'write-rule', rule: 'commit', text: 'copies == voters' };
-  expect(await standingFaults(recording)).toContainEqual(command);
+  expect(await activeFaultCommands(recording)).toContainEqual(command);
   await runAll(lab, ['rule commit off', 'put bob 2', 'wait until {op(2).ok}']);
   await runAll(lab, ['rule vote {true}', 'rule vote {false}', 'undo']);
   expect(lab.world.written).toEqual({ vote: 'true' });

@@ -8,10 +8,10 @@ import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { planOf } from '../../sim/recording.ts';
 import { replayOn } from '../../sim/replay.ts';
-import { standingFaults } from '../../sim/standing-faults.ts';
+import { activeFaultCommands } from '../../sim/active-faults.ts';
 import { labOf, labOfRecording, runAll } from '../../testing/harness/drivers/lab-of.ts';
-import { startInMemory } from '../in-memory.ts';
-import type { Lab } from '../lab.ts';
+import { startInMemory } from '../in-memory/in-memory.ts';
+import type { ClusterLab } from '../lab.ts';
 
 const OCEAN = [
   'wait 3s',
@@ -23,14 +23,14 @@ const OCEAN = [
   'latency zone=west zone=west 1ms',
 ];
 
-async function ocean(...lines: string[]): Promise<Lab> {
+async function ocean(...lines: string[]): Promise<ClusterLab> {
   const lab = await labOf(7, { clients: 1 });
   await runAll(lab, [...OCEAN, ...lines]);
   return lab;
 }
 
 /** Measures the node's newest message to PD in milliseconds, and checks that the world says the same. */
-async function wayToPd(lab: Lab, node: string): Promise<number> {
+async function wayToPd(lab: ClusterLab, node: string): Promise<number> {
   await runAll(lab, ['wait 4s']);
   const times = lab.journal
     .ofType('network/sent')
@@ -131,7 +131,9 @@ test('a history that goes on from the disks keeps the zones, and only real fault
   const recording = lab.conductor.recording();
   const next = await labOf(7, clusterAfter(recording.cluster, recording.commands));
   expect((await labOfRecording(next.export())).world.geography).toEqual(lab.world.geography);
-  expect(await standingFaults(recording)).toMatchObject([{ type: 'link', from: 's1', to: 's3' }]);
+  expect(await activeFaultCommands(recording)).toMatchObject([
+    { type: 'link', from: 's1', to: 's3' },
+  ]);
 });
 
 test('a cluster can start in three zones, and PD keeps one replica in each', async () => {

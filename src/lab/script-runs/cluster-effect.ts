@@ -7,7 +7,7 @@ import type { Replica } from '../../projections/state/raft.ts';
 import { isRecovering } from '../../projections/state/recovery.ts';
 import type { World } from '../../projections/state/world.ts';
 import { pdLeader, pdMembers } from '../../projections/topics/cluster/pd-group.ts';
-import { replicasOf, storesOf } from '../../projections/topics/cluster/questions.ts';
+import { replicasOf, storesOf } from '../../projections/topics/cluster/selectors.ts';
 import { canTalk } from '../../projections/topics/cluster/reach.ts';
 import { mapRegions, type MappedRegion } from '../../projections/topics/cluster/region-map.ts';
 import { canServe } from '../../projections/topics/cluster/store-status.ts';
@@ -83,9 +83,9 @@ export class ClusterEffect {
 
   #hasSpread({ id, stores }: MappedRegion, leader: Replica): boolean {
     const world = this.#world;
-    const tenure = `${id}/${leader.term}`;
-    const end = this.#logEnds.get(tenure) ?? leader.log.lastIndex;
-    this.#logEnds.set(tenure, end);
+    const key = `${id}/${leader.term}`;
+    const end = this.#logEnds.get(key) ?? leader.log.lastIndex;
+    this.#logEnds.set(key, end);
     return stores
       .filter((store) => canFollow(world, leader, store))
       .every((store) => (world.replicas[store]?.[id]?.applied ?? 0) >= end);

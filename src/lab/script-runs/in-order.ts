@@ -4,12 +4,12 @@ import { paragraph, t } from '../../language/translate.ts';
 import { unsettledWords } from '../../projections/explanations/narrator/unsettled.ts';
 import { duration } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
-import { isSettled } from '../../projections/topics/clients/standing.ts';
-import { openOperations } from '../../projections/topics/cluster/questions.ts';
+import { isSettled } from '../../projections/topics/clients/client-status.ts';
+import { openOperations } from '../../projections/topics/cluster/selectors.ts';
 import type { Command } from '../../sim/command.ts';
 import { WITHIN } from '../conditions/goal.ts';
 import { readLine } from '../console/console.ts';
-import type { LabCore } from '../lab-core.ts';
+import type { LabCore } from '../core/lab-core.ts';
 import { ClusterEffect } from './cluster-effect.ts';
 
 /** Advances time until `isDone` holds. Resolves to false if `WITHIN` elapses first. */

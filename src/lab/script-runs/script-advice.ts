@@ -5,13 +5,13 @@ import { equalPlain } from '../../base/plain.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import type { Operation } from '../../projections/state/clients.ts';
 import { listed } from '../../projections/state/format.ts';
-import { operation } from '../../projections/topics/cluster/questions.ts';
+import { operation } from '../../projections/topics/cluster/selectors.ts';
 import { isRaw } from '../../tikv/client/request.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
 import { readLine } from '../console/console.ts';
-import { startInMemory } from '../in-memory.ts';
-import type { Lab } from '../lab.ts';
-import type { Names } from '../syntax/line-args.ts';
+import { startInMemory } from '../in-memory/in-memory.ts';
+import type { ClusterLab } from '../lab.ts';
+import type { ConsoleNames } from '../syntax/line-args.ts';
 import { runLines, type RanLine } from './script-run.ts';
 import { inLine, type Script, type ScriptLine } from '../recording/script.ts';
 
@@ -43,7 +43,7 @@ async function trial(script: Script, last: number): Promise<Map<number, Operatio
   }
 }
 
-const operationOf = ({ world }: Lab, { answer }: RanLine): Operation | null =>
+const operationOf = ({ world }: ClusterLab, { answer }: RanLine): Operation | null =>
   answer.kind === 'command' && answer.op !== null ? operation(world, answer.op) : null;
 
 const orderRemedy = (): string =>
@@ -64,13 +64,21 @@ function editionRemedy(editions: readonly number[]): string[] {
 }
 
 /** Suggests edition 1 for a refused line that only edition 1 can parse. This needs no trial run. */
-export function syntaxRemedies({ edition }: Script, { text }: ScriptLine, names: Names): string[] {
+export function syntaxRemedies(
+  { edition }: Script,
+  { text }: ScriptLine,
+  names: ConsoleNames,
+): string[] {
   const read = readLine(text, names, FIRST_EDITION);
   return editionRemedy(edition === null && read.ok && read.warning ? [FIRST_EDITION] : []);
 }
 
 /** The remedies that get the script past the line at which it has stopped in `lab`. */
-export async function stopRemedies(lab: Lab, script: Script, line: ScriptLine): Promise<string[]> {
+export async function stopRemedies(
+  lab: ClusterLab,
+  script: Script,
+  line: ScriptLine,
+): Promise<string[]> {
   if (lab.world.records > TRIAL_RECORDS_MAX) return syntaxRemedies(script, line, lab.names());
   const helps = async (change: Partial<Script>): Promise<boolean> =>
     (await trial({ ...script, ...change }, line.number)) !== null;
@@ -89,7 +97,7 @@ function gist({ outcome }: Operation): unknown {
 }
 
 /** Whether commands issued at the same instant can interfere with each other. A client runs its transactions in order. */
-function mayRace(lab: Lab, lines: readonly RanLine[]): boolean {
+function mayRace(lab: ClusterLab, lines: readonly RanLine[]): boolean {
   const operations = lines.map((line) => operationOf(lab, line));
   const first = operations.findIndex((each) => each !== null);
   const racing = first < 0 ? [] : operations.slice(first);
@@ -102,7 +110,7 @@ function mayRace(lab: Lab, lines: readonly RanLine[]): boolean {
 }
 
 /** Returns the commands that had no time to finish before the next one or the script's end. An `&` marks that as intended. */
-function hurriedLines(lab: Lab, ran: readonly RanLine[]): RanLine[] {
+function racingLines(lab: ClusterLab, ran: readonly RanLine[]): RanLine[] {
   const byInstant = new Map<number, RanLine[]>();
   for (const line of ran) {
     const { answer } = line;
@@ -118,15 +126,15 @@ function hurriedLines(lab: Lab, ran: readonly RanLine[]): RanLine[] {
 
 /** After a script has finished, suggests `in-order` if a racing request would then succeed with a different result. */
 export async function orderAdvice(
-  lab: Lab,
+  lab: ClusterLab,
   script: Script,
   ran: readonly RanLine[],
 ): Promise<string[]> {
   if (script.isInOrder || lab.world.records > TRIAL_RECORDS_MAX) return [];
-  const hurried = hurriedLines(lab, ran).filter((line) => operationOf(lab, line) !== null);
-  const last = hurried.at(-1);
+  const racing = racingLines(lab, ran).filter((line) => operationOf(lab, line) !== null);
+  const last = racing.at(-1);
   const ordered = last && (await trial({ ...script, isInOrder: true }, last.number));
-  for (const line of hurried) {
+  for (const line of racing) {
     const got = operationOf(lab, line);
     const other = ordered?.get(line.number);
     if (!got || other?.outcome?.status !== 'ok' || equalPlain(gist(got), gist(other))) continue;

@@ -1,8 +1,8 @@
 // Runs a script's lines on a lab in virtual time.
 
 import type { Micros } from '../../tikv/ids.ts';
-import type { Lab } from '../lab.ts';
-import { beginSettle } from '../settle.ts';
+import type { ClusterLab } from '../lab.ts';
+import { beginSettle } from '../core/settle.ts';
 import { quotesNote } from '../syntax/curly-quotes.ts';
 import type { RunAnswer } from '../verbs/answers.ts';
 import { InOrder } from './in-order.ts';
@@ -18,7 +18,7 @@ export interface RanLine extends ScriptLine {
 
 /** Yields each line once the next may begin, and stops after a refused line. */
 export async function* runLines(
-  lab: Lab,
+  lab: ClusterLab,
   { lines, isInOrder }: Script,
   onBegin?: (line: ScriptLine) => void,
 ): AsyncGenerator<RanLine> {

@@ -82,7 +82,7 @@ export const ARGUMENT_NAMES = {
   value: () => t('value'),
 };
 
-export type Argument = keyof typeof ARGUMENT_NAMES;
+export type ArgumentName = keyof typeof ARGUMENT_NAMES;
 
 /** These follow “is not”. Only counts and choices among fixed words need an entry. */
 export const EXPECTED = {
@@ -123,6 +123,6 @@ export const EXPECTED = {
   state: () => t('a state'),
   subcommand: () => t('a subcommand'),
   'unsafe-operation': () => t('an unsafe operation'),
-} satisfies Partial<Record<Argument, () => string>>;
+} satisfies Partial<Record<ArgumentName, () => string>>;
 
-export type Expected = keyof typeof EXPECTED;
+export type CheckedArg = keyof typeof EXPECTED;

@@ -6,16 +6,16 @@ import { bytesOf, type Bytes } from '../../base/bytes.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { series, suggestion } from '../../projections/state/format.ts';
 import { parseNodeId, type Micros, type NodeId, type NodeKind } from '../../tikv/ids.ts';
-import { ARGUMENT_NAMES, EXPECTED, type Argument, type Expected } from './argument-words.ts';
+import { ARGUMENT_NAMES, EXPECTED, type ArgumentName, type CheckedArg } from './argument-words.ts';
 import { LineProblem, type Token } from './line-tokens.ts';
 import { KEYS_MAX, TXN_NAME } from './argument-limits.ts';
 import { durationOf } from './read-duration.ts';
 import { usageFor } from './line-usage.ts';
-import { EndOfLine, type Want } from './line-wants.ts';
+import { EndOfLine, type ArgSlot } from './argument-slot.ts';
 
 const REGION_NAME = /^r[1-9][0-9]*$/i;
 
-export interface Names {
+export interface ConsoleNames {
   /** Returns the raw PD timestamp at this position, or null if it is too old or was never issued. */
   timestamp?(position: number): number | null;
   /** Returns the name for a transaction that is begun without one. */
@@ -41,12 +41,12 @@ export class Args {
   readonly #end: number;
   readonly #wholeUsage: string;
   readonly #typed: readonly Token[];
-  readonly names: Names;
+  readonly names: ConsoleNames;
   /** Whether the line begins with `pd-ctl`, and so should get pd-ctl's output format. */
   readonly isPdCtl: boolean;
   /** Whether to parse as edition 1 did, which had fewer options and treated an unknown one as a key. */
   readonly isFirstEdition: boolean;
-  readonly #wants: Want[] | null;
+  readonly #wants: ArgSlot[] | null;
   #next = 0;
   /** The Region that a bare `leader` refers to: the command's Region, or else the first. */
   #region: number | null = null;
@@ -59,8 +59,8 @@ export class Args {
     options: {
       end: number;
       usage: string;
-      names: Names;
-      wants?: Want[];
+      names: ConsoleNames;
+      wants?: ArgSlot[];
       isPdCtl?: boolean;
       isFirstEdition?: boolean;
     },
@@ -88,8 +88,8 @@ export class Args {
     return this.#wants === null && this.#next >= this.#tokens.length;
   }
 
-  #note(want: Want): void {
-    this.#wants?.push(want);
+  #note(slot: ArgSlot): void {
+    this.#wants?.push(slot);
   }
 
   get #atEnd(): boolean {
@@ -97,10 +97,10 @@ export class Args {
   }
 
   /** Takes the next word, whatever it is. `what` names it in the error if it is missing. */
-  take(what: Argument, want: Want = { type: 'free', what }): Token {
+  take(what: ArgumentName, slot: ArgSlot = { type: 'free', what }): Token {
     const token = this.#tokens[this.#next];
     if (token === undefined && this.#wants !== null) {
-      this.#note(want);
+      this.#note(slot);
       throw new EndOfLine();
     }
     if (token === undefined)
@@ -115,7 +115,7 @@ export class Args {
         },
       );
     this.#next += 1;
-    return want.type === 'duration' || want.type === 'share' ? this.withUnit(token) : token;
+    return slot.type === 'duration' || slot.type === 'share' ? this.withUnit(token) : token;
   }
 
   /** Joins a number that was just consumed with the word at `place`, if that is its unit, as in `5 s` or `30 %`. */
@@ -128,8 +128,8 @@ export class Args {
   }
 
   /** Consumes all remaining words. `slot` describes them for completion. */
-  rest(want: Want): readonly Token[] {
-    this.#note(want);
+  rest(slot: ArgSlot): readonly Token[] {
+    this.#note(slot);
     const rest = this.#tokens.slice(this.#next);
     this.#next = this.#tokens.length;
     return rest;
@@ -146,13 +146,17 @@ export class Args {
    * Removes `--name` and its value from the remaining words, and returns the value, or null if it is absent. `short` is
    * the one-letter form in TiKV's own tools, such as `-r`.
    */
-  option(name: string, want: Want = { type: 'free', what: 'value' }, short?: string): Token | null {
+  option(
+    name: string,
+    slot: ArgSlot = { type: 'free', what: 'value' },
+    short?: string,
+  ): Token | null {
     const place = this.#placeOf(name, short);
     if (place < 0) return null;
     const [, value] = this.#tokens.splice(place, 2);
     if (value === undefined && this.#wants !== null) {
       this.#wants.length = 0;
-      this.#note(want);
+      this.#note(slot);
       throw new EndOfLine();
     }
     if (value === undefined)
@@ -160,7 +164,7 @@ export class Args {
         from: this.#end,
         to: this.#end,
       });
-    return want.type === 'duration' ? this.withUnit(value, place) : value;
+    return slot.type === 'duration' ? this.withUnit(value, place) : value;
   }
 
   /** Whether the next word is this one, unquoted. Does not consume it. */
@@ -258,24 +262,24 @@ export class Args {
     );
   }
 
-  bytes(what: Argument): Bytes {
+  bytes(what: ArgumentName): Bytes {
     return this.take(what).bytes;
   }
 
   /** A key, or one end of a range of keys. */
-  key(what: Argument = 'key'): Token {
+  key(what: ArgumentName = 'key'): Token {
     return this.take(what, { type: 'key' });
   }
 
   /** A key, and whether `--txn` comes with it. Edition 1 took the first word for the key, even if it was `--txn`. */
-  keyInSpace(what: Argument = 'key'): { readonly token: Token; readonly isTxn: boolean } {
+  keyInSpace(what: ArgumentName = 'key'): { readonly token: Token; readonly isTxn: boolean } {
     const first = this.isFirstEdition ? this.key(what) : null;
     const isTxn = this.flag('txn');
     return { token: first ?? this.key(what), isTxn };
   }
 
   /** Reads an optional key. In that position, a word such as `--reverse` is far more likely to be meant as an option. */
-  optionalKey(what: Argument = 'key'): Token {
+  optionalKey(what: ArgumentName = 'key'): Token {
     const token = this.key(what);
     if (token.type === 'word' && /^--[a-z]/i.test(token.text))
       this.refuseMisleading(
@@ -288,7 +292,7 @@ export class Args {
     return token;
   }
 
-  node(kinds: readonly NodeKind[], what: Argument = 'node'): NodeId {
+  node(kinds: readonly NodeKind[], what: ArgumentName = 'node'): NodeId {
     const token = this.take(what, { type: 'node', kinds });
     const isElsewhere = isLeader(token, kinds) && (this.has('of') || this.isRegion(NEVER));
     return nodeOf(token, kinds, this.names, isElsewhere ? this.#takeRegion() : this.#ownRegion);
@@ -307,16 +311,16 @@ export class Args {
 
   #takeRegion(remedy?: (text: string) => string): number {
     const token = this.take('region', { type: 'region' });
-    return (this.regionSoFar = regionOf(token, this.names, remedy));
+    return (this.regionSoFar = parseRegion(token, this.names, remedy));
   }
 
   /** Parses the next word with `read`. If that returns null, `wrong` builds the error message. */
   value<T>(
-    want: Extract<Want, { type: 'free' | Argument }>,
+    slot: Extract<ArgSlot, { type: 'free' | ArgumentName }>,
     read: (text: string) => T | null,
     wrong: (word: string) => string,
   ): T {
-    const token = this.take(want.type === 'free' ? want.what : want.type, want);
+    const token = this.take(slot.type === 'free' ? slot.what : slot.type, slot);
     const found = read(token.text);
     if (found !== null) return found;
     throw new LineProblem(wrong(token.text), token);
@@ -348,7 +352,7 @@ export class Args {
     );
   }
 
-  count(what: Expected, most: number, least = 1): number {
+  count(what: CheckedArg, most: number, least = 1): number {
     const read = (text: string) => {
       const value = /^-?\d{1,15}$/.test(text) ? Number(text) : NaN;
       return value >= least && value <= most ? value || 0 : null;
@@ -427,13 +431,13 @@ export class Args {
   /** One of these words. */
   oneOf<Word extends string>(
     words: readonly Word[],
-    what: Expected,
+    what: CheckedArg,
     means?: (word: Word) => string,
   ): Word {
-    const want = { type: 'words', words } as const;
+    const slot = { type: 'words', words } as const;
     const token = this.take(
       what,
-      means === undefined ? want : { ...want, means: (word) => means(word as Word) },
+      means === undefined ? slot : { ...slot, means: (word) => means(word as Word) },
     );
     const wanted = token.text.toLowerCase();
     const found = words.find((word) => word === wanted);
@@ -473,7 +477,7 @@ export const notADuration = (word: string): string =>
 /** The maximum number of Regions that an error lists. */
 const NAMED = 12;
 
-export function noSuchRegion(word: string, { regions }: Names): string {
+export function noSuchRegion(word: string, { regions }: ConsoleNames): string {
   if (regions.length === 0) return t('There is no Region {word}. Regions: none yet.', { word });
   const named = series(regions.slice(0, NAMED).map((id) => `r${id}`));
   const more = regions.length - NAMED;
@@ -482,7 +486,7 @@ export function noSuchRegion(word: string, { regions }: Names): string {
     : t('There is no Region {word}. Regions: {named}.', { word, named });
 }
 
-function meantBy(token: Token, names: Names): string {
+function meantBy(token: Token, names: ConsoleNames): string {
   const value = names.value?.(token.text);
   if (value === undefined)
     throw new LineProblem(
@@ -494,7 +498,11 @@ function meantBy(token: Token, names: Names): string {
 }
 
 /** Parses `r2`, `2` or an expression. `remedy` suggests what to write if the word does not look like a Region at all. */
-export function regionOf(token: Token, names: Names, remedy?: (text: string) => string): number {
+export function parseRegion(
+  token: Token,
+  names: ConsoleNames,
+  remedy?: (text: string) => string,
+): number {
   const isExpression = token.type === 'braces' && !REGION_NAME.test(token.text);
   const named = isExpression ? meantBy(token, names) : token.text;
   const number = /^r?([1-9][0-9]*)$/i.exec(named)?.[1];
@@ -510,7 +518,7 @@ const isLeader = ({ type, text }: Token, kinds: readonly NodeKind[]): boolean =>
   type === 'word' && text.toLowerCase() === 'leader' && kinds.includes('store');
 
 /** The store that leads a Region at this moment. */
-function leaderNow(region: number, token: Token, names: Names): string {
+function leaderNow(region: number, token: Token, names: ConsoleNames): string {
   const value = names.value?.(`leader('r${region}')`);
   if (value !== undefined && 'text' in value) return value.text;
   const store = names.running?.find((node) => parseNodeId(node)?.kind === 'store') ?? 's1';
@@ -521,7 +529,12 @@ function leaderNow(region: number, token: Token, names: Names): string {
 }
 
 /** Accepts `s1` and `S1`, `1` if only stores fit, `pd` for PD's leader, and `leader` for the store that leads `region`. */
-export function nodeOf(token: Token, kinds: readonly NodeKind[], names: Names, region = 1): NodeId {
+export function nodeOf(
+  token: Token,
+  kinds: readonly NodeKind[],
+  names: ConsoleNames,
+  region = 1,
+): NodeId {
   const typed = isLeader(token, kinds)
     ? leaderNow(region, token, names)
     : token.type === 'braces'
@@ -541,7 +554,7 @@ export function nodeOf(token: Token, kinds: readonly NodeKind[], names: Names, r
 }
 
 /** Lists the nodes of the kind that was meant, or all nodes if the word does not say which kind that was. */
-function noSuchNode(word: string, kind: NodeKind | undefined, names: Names): string {
+function noSuchNode(word: string, kind: NodeKind | undefined, names: ConsoleNames): string {
   if (kind === undefined)
     return t('There is no node {word}. Nodes: {nodes}.', { word, nodes: series(names.nodes) });
   const there = names.nodes.filter((node) => parseNodeId(node)?.kind === kind);

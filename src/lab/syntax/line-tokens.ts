@@ -32,14 +32,14 @@ export class LineProblem extends Error {
   }
 }
 
-export interface Words {
+export interface TokenizedLine {
   readonly tokens: readonly Token[];
   /** The line ends in `&`. */
   readonly background: boolean;
 }
 
 /** @throws LineProblem for an unclosed quote or brace. */
-export function readWords(line: string): Words {
+export function readWords(line: string): TokenizedLine {
   const tokens: Token[] = [];
   let at = 0;
   while (at < line.length) {

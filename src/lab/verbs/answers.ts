@@ -3,7 +3,7 @@
 import type { Command } from '../../sim/command.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { LineRefused, RefusalKind } from './refusals.ts';
-import type { Look, Pace } from './verb.ts';
+import type { QueryResult, Pace } from './verb.ts';
 
 export interface LabVersion {
   readonly loom: string;
@@ -49,7 +49,7 @@ export type RunAnswer =
       readonly ok: true;
       readonly kind: 'text';
       readonly text: string;
-      readonly look?: Look;
+      readonly look?: QueryResult;
       readonly warning?: string;
       readonly at: number;
     }

@@ -1,7 +1,7 @@
 // Batches, delete-range, and backward and keys-only scans, across Regions and from the console.
 import { expect, test } from 'vitest';
 import { between, newRng } from '../../base/rng.ts';
-import { valueIn } from '../../projections/topics/clients/unseen.ts';
+import { valueIn } from '../../projections/topics/clients/other-key-space.ts';
 import { endedWords } from '../../projections/topics/clients/outcome-words.ts';
 import { operationHistoryOf } from '../../sim/judges/operation-history.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';

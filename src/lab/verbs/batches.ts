@@ -5,13 +5,13 @@ import { t } from '../../language/translate.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import { type Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
-import { does, key, type Verb } from './verb.ts';
+import { toAction, key, type Verb } from './verb.ts';
 
 /** Builds a verb's parser from a function that parses a client request. */
-export const asks =
+export const requestParser =
   (request: (args: Args) => ClientRequest): Verb['read'] =>
   (args, client) =>
-    does({ type: 'request', client, request: request(args) });
+    toAction({ type: 'request', client, request: request(args) });
 
 export const BATCH_VERBS: readonly Verb[] = [
   {
@@ -21,19 +21,19 @@ export const BATCH_VERBS: readonly Verb[] = [
         'Writes several raw keys. The keys of one Region are written in one log entry, but the whole batch is not atomic.',
       ),
     example: 'batch-put ann 43 bob 7',
-    read: asks((args) => ({ type: 'batch-put', pairs: pairsOf(args) })),
+    read: requestParser((args) => ({ type: 'batch-put', pairs: pairsOf(args) })),
   },
   {
     usage: 'batch-get KEY…',
     what: () => t('Reads several raw keys, with one request per Region.'),
     example: 'batch-get ann bob',
-    read: asks((args) => ({ type: 'batch-get', keys: args.keys() })),
+    read: requestParser((args) => ({ type: 'batch-get', keys: args.keys() })),
   },
   {
     usage: 'batch-delete KEY…',
     what: () => t('Deletes several raw keys, with one request per Region.'),
     example: 'batch-delete ann bob',
-    read: asks((args) => ({ type: 'batch-delete', keys: args.keys() })),
+    read: requestParser((args) => ({ type: 'batch-delete', keys: args.keys() })),
   },
   {
     usage: 'delete-range FROM TO [--txn]',
@@ -42,7 +42,7 @@ export const BATCH_VERBS: readonly Verb[] = [
         "Deletes the raw keys from one key up to another, which is not included. '''' is the first key, or no end. With --txn it deletes transactional keys, with all their versions and locks, even if a transaction still reads them.",
       ),
     example: 'delete-range a m',
-    read: asks((args) => {
+    read: requestParser((args) => {
       const space = args.flag('txn') && { space: 'txn' as const };
       const from = args.key('first-key').bytes;
       const place = args.place();

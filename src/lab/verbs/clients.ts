@@ -7,8 +7,8 @@ import type { Args } from '../syntax/line-args.ts';
 import { durationOf } from '../syntax/read-duration.ts';
 import { AMOUNT_MAX } from '../syntax/argument-limits.ts';
 import { LineProblem, type Token } from '../syntax/line-tokens.ts';
-import { does, type Verb, looks, key } from './verb.ts';
-import { asks, BATCH_VERBS } from './batches.ts';
+import { toAction, type Verb, toQuery, key } from './verb.ts';
+import { requestParser, BATCH_VERBS } from './batches.ts';
 import { readPath, snapshotPath } from './read-path.ts';
 
 const SCAN_LIMIT = 100;
@@ -32,7 +32,7 @@ export const DATA_VERBS: readonly Verb[] = [
         'Writes a key and its value. It takes no lock, so in a pessimistic transaction, lock the key first.',
       ),
     example: 'put ann 43',
-    read: asks((args) => ({ type: 'put', key: key(args), value: args.bytes('value') })),
+    read: requestParser((args) => ({ type: 'put', key: key(args), value: args.bytes('value') })),
   },
   {
     usage: 'get KEY [--path lease|read-index|replica] [--store STORE]',
@@ -41,7 +41,7 @@ export const DATA_VERBS: readonly Verb[] = [
         'Reads a key. The leader first makes sure that it is still the leader, by asking a majority or by its lease. A lease read can be stale if a clock jumps, or if an abandoned leadership transfer takes effect late.',
       ),
     example: 'get ann',
-    read: asks((args) => {
+    read: requestParser((args) => {
       const read = readPath(args);
       const wanted = key(args);
       args.refuseOptions(['stale', 'max-stale'], t('For a stale read, use: read ann --stale 3s'));
@@ -53,7 +53,7 @@ export const DATA_VERBS: readonly Verb[] = [
     usage: 'delete KEY',
     what: () => t('Deletes a key and its value.'),
     example: 'delete ann',
-    read: asks((args) => ({ type: 'delete', key: key(args) })),
+    read: requestParser((args) => ({ type: 'delete', key: key(args) })),
   },
   {
     usage:
@@ -64,7 +64,7 @@ export const DATA_VERBS: readonly Verb[] = [
         { limit: SCAN_LIMIT },
       ),
     example: 'scan a z limit 10',
-    read: asks((args) => {
+    read: requestParser((args) => {
       const read = readPath(args);
       // In edition 1 these two words were keys.
       const has = (flag: string): boolean => !args.isFirstEdition && args.flag(flag);
@@ -87,7 +87,7 @@ export const DATA_VERBS: readonly Verb[] = [
         'Compare and swap: writes the new value only if the key has the old one, or with --absent only if it does not exist.',
       ),
     example: 'cas ann --absent 43',
-    read: asks((args) => {
+    read: requestParser((args) => {
       const absent = args.flag('absent');
       const name = key(args);
       const previous = absent ? null : args.bytes('old-value');
@@ -122,7 +122,7 @@ const inTxn = (
     t('Like {word}, but fails if no transaction is open.', { word: raw.usage.split(' ')[0] ?? '' }),
   example: `txn-${raw.example}`,
   before: ['begin as t1'],
-  read: asks(request),
+  read: requestParser(request),
 });
 
 /** The verbs for transactions. While one is open, put, get, delete and scan belong to it too. */
@@ -135,7 +135,7 @@ export const TXN_VERBS: readonly Verb[] = [
       ),
     example: 'move 30 ann bob',
     before: ['begin as t1', 'put ann 100', 'put bob 100', 'commit t1'],
-    read: asks((args) => ({
+    read: requestParser((args) => ({
       type: 'move',
       amount: args.count('amount', AMOUNT_MAX),
       from: key(args, 'payer'),
@@ -154,7 +154,7 @@ export const TXN_VERBS: readonly Verb[] = [
         t('With read-committed, it is pessimistic, and each read gets a fresh timestamp.'),
       ]),
     example: 'begin as t1',
-    read: asks((args) => {
+    read: requestParser((args) => {
       const mode = { ...modeOf(args, 'begin'), ...(args.has('at') && { at: args.timestamp() }) };
       return { type: 'begin', name: null, ...mode, ...named(args) };
     }),
@@ -167,7 +167,7 @@ export const TXN_VERBS: readonly Verb[] = [
       ),
     example: 'lock ann bob',
     before: ['begin pessimistic as t1'],
-    read: asks((args) => {
+    read: requestParser((args) => {
       const nowait = args.flag('nowait');
       const limit = args.option('wait', { type: 'duration' });
       const only = args.flag('if-exists') && { onlyIfExists: true as const };
@@ -186,7 +186,7 @@ export const TXN_VERBS: readonly Verb[] = [
       ),
     example: 'insert ann 43',
     before: ['begin as t1'],
-    read: asks((args) => ({ type: 'insert', key: key(args), value: args.bytes('value') })),
+    read: requestParser((args) => ({ type: 'insert', key: key(args), value: args.bytes('value') })),
   },
   {
     usage:
@@ -200,7 +200,7 @@ export const TXN_VERBS: readonly Verb[] = [
       const { read, age } = snapshotPath(args);
       if (read === null && args.has('at')) {
         const timestamp = args.timestamp();
-        return looks((world, reports) => reports.snapshotText(world, timestamp), {
+        return toQuery((world, reports) => reports.snapshotText(world, timestamp), {
           type: 'snapshot',
           timestamp,
         });
@@ -213,7 +213,7 @@ export const TXN_VERBS: readonly Verb[] = [
           age ?? args.place(),
         );
       const request = { type: 'read', keys, at, ...(read !== null && { read }) } as const;
-      return does({ type: 'request', client, request });
+      return toAction({ type: 'request', client, request });
     },
   },
   {
@@ -223,7 +223,10 @@ export const TXN_VERBS: readonly Verb[] = [
         'Deletes old versions that no transaction needs. Without a timestamp it keeps the last 20 s and whatever an open transaction can still read.',
       ),
     example: 'gc',
-    read: asks((args) => ({ type: 'gc', safePoint: args.has('to') ? args.timestamp() : null })),
+    read: requestParser((args) => ({
+      type: 'gc',
+      safePoint: args.has('to') ? args.timestamp() : null,
+    })),
   },
   {
     usage: 'commit [NAME] [--step]',
@@ -233,7 +236,7 @@ export const TXN_VERBS: readonly Verb[] = [
       ),
     example: 'commit t1',
     before: ['begin as t1'],
-    read: asks((args) => {
+    read: requestParser((args) => {
       const stepwise = args.flag('step') && { stepwise: true as const };
       return { type: 'commit', name: nameOf(args), ...stepwise };
     }),
@@ -246,14 +249,14 @@ export const TXN_VERBS: readonly Verb[] = [
       ),
     example: 'continue',
     before: ['begin as t1', 'put ann 43', 'commit --step', 'wait 1s'],
-    read: (args, client) => does({ type: 'continue-commit', client, toEnd: args.flag('all') }),
+    read: (args, client) => toAction({ type: 'continue-commit', client, toEnd: args.flag('all') }),
   },
   {
     usage: 'rollback [NAME]',
     what: () => t('Rolls back the open transaction.'),
     example: 'rollback t1',
     before: ['begin as t1'],
-    read: asks((args) => ({ type: 'rollback', name: nameOf(args) })),
+    read: requestParser((args) => ({ type: 'rollback', name: nameOf(args) })),
   },
   inTxn({ usage: 'put KEY VALUE', example: 'put ann 43' }, (args) => ({
     type: 'txn-put',

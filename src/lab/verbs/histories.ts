@@ -3,9 +3,9 @@
 
 import { t } from '../../language/translate.ts';
 import type { Args } from '../syntax/line-args.ts';
-import type { Action, HistoryRequest, Verb } from './verb.ts';
+import type { LineAction, HistoryRequest, Verb } from './verb.ts';
 
-const asks = (request: HistoryRequest): Action => ({ type: 'histories', request });
+const historyAction = (request: HistoryRequest): LineAction => ({ type: 'histories', request });
 const numberOf = (args: Args): number => args.count('history-number', 999_999);
 
 export const HISTORY_VERBS: readonly Verb[] = [
@@ -20,7 +20,7 @@ export const HISTORY_VERBS: readonly Verb[] = [
     before: ['wait 1s'],
     read(args) {
       args.has('to');
-      return asks({ type: 'back', at: args.duration() });
+      return historyAction({ type: 'back', at: args.duration() });
     },
   },
   {
@@ -29,12 +29,12 @@ export const HISTORY_VERBS: readonly Verb[] = [
     what: () => t('Lists the histories of this cluster, names one, or deletes one.'),
     example: 'histories',
     read(args) {
-      if (args.done) return asks({ type: 'list' });
+      if (args.done) return historyAction({ type: 'list' });
       const type = args.oneOf(['name', 'delete'], 'name-or-delete');
       const number = numberOf(args);
-      if (type === 'delete') return asks({ type, number });
+      if (type === 'delete') return historyAction({ type, number });
       const words = [args.take('name'), ...args.rest({ type: 'free', what: 'name' })];
-      return asks({ type, number, name: words.map(({ text }) => text).join(' ') });
+      return historyAction({ type, number, name: words.map(({ text }) => text).join(' ') });
     },
   },
   {
@@ -45,7 +45,7 @@ export const HISTORY_VERBS: readonly Verb[] = [
     before: ['wait 1s', 'back to 1s'],
     read(args) {
       args.has('to');
-      return asks({ type: 'open', number: numberOf(args) });
+      return historyAction({ type: 'open', number: numberOf(args) });
     },
   },
 ];

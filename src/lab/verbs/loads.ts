@@ -16,7 +16,7 @@ import { RECENT_KEPT } from '../../projections/state/traffic.ts';
 import { PERSON } from '../commands/clients.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
-import { does, type Action, type Verb } from './verb.ts';
+import { toAction, type LineAction, type Verb } from './verb.ts';
 
 /** The default rate, in operations per second. */
 const RATE = 10;
@@ -57,10 +57,10 @@ function readSeconds(args: Args): number {
   );
 }
 
-function readLoad(args: Args, client: NodeId): Action {
+function readLoad(args: Args, client: NodeId): LineAction {
   const place = args.place();
   const kind = args.oneOf(KINDS, 'load');
-  if (kind === 'stop') return does({ type: 'load-stop', client });
+  if (kind === 'stop') return toAction({ type: 'load-stop', client });
   if (kind === 'bank')
     throw new LineProblem(
       t('There is no load bank yet. Use one of: uniform, hot, append, names, traffic.'),
@@ -74,7 +74,7 @@ function readLoad(args: Args, client: NodeId): Action {
   const options = kind === 'names' ? nameOptions(args) : kind === 'traffic' && readTraffic(args);
   const rate = args.isWord('for') || args.done ? RATE : rateOf(args);
   const duration = args.has('for') ? args.duration() : null;
-  return does({ type: 'load', client, load: { kind, rate, duration, ...options } });
+  return toAction({ type: 'load', client, load: { kind, rate, duration, ...options } });
 }
 
 function nameOptions(args: Args): NameOptions {

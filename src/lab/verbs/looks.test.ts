@@ -1,17 +1,17 @@
 // Tests the query commands: for a Raft group, its log, rules, the operation history, and versions and locks across
 // Regions.
 import { expect, test } from 'vitest';
-import { leaderOf, replicasOf } from '../../projections/topics/cluster/questions.ts';
+import { leaderOf, replicasOf } from '../../projections/topics/cluster/selectors.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
-import type { Lab } from '../lab.ts';
+import type { ClusterLab } from '../lab.ts';
 
-async function said(lab: Lab, line: string): Promise<string> {
+async function said(lab: ClusterLab, line: string): Promise<string> {
   const answer = await lab.run(line);
   if (!answer.ok || answer.kind !== 'text') throw new Error(JSON.stringify(answer));
   return answer.text;
 }
 
-async function withAnn(): Promise<Lab> {
+async function withAnn(): Promise<ClusterLab> {
   const lab = await labOf(7, { clients: 2 });
   await runAll(lab, ["wait until {leader('r1')}", 'put ann 43', 'wait until {quiet()}']);
   return lab;

@@ -1,15 +1,15 @@
 // Tests `move`, a single request that runs a whole transaction and reports the same as a manual transaction does.
 import { expect, test } from 'vitest';
-import { operation } from '../../projections/topics/cluster/questions.ts';
+import { operation } from '../../projections/topics/cluster/selectors.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { inCuts, withSaves } from '../../testing/harness/drivers/replays.ts';
 import type { ClientOutcome } from '../../tikv/client/request.ts';
-import type { Lab } from '../lab.ts';
+import type { ClusterLab } from '../lab.ts';
 
 const MONEY = ['begin as open', 'put ann 100', 'put bob 100', 'put dot x', 'commit open'];
 
-async function bankOf(records: JournalRecord[] = []): Promise<Lab> {
+async function bankOf(records: JournalRecord[] = []): Promise<ClusterLab> {
   const lab = await labOf(3, { clients: 3 }, (more) => void records.push(...more));
   await runAll(lab, ["wait until {leader('r1')}", ...MONEY, 'wait until {quiet()}']);
   records.length = 0;
@@ -17,7 +17,10 @@ async function bankOf(records: JournalRecord[] = []): Promise<Lab> {
 }
 
 /** Issues all the lines at the same instant, and waits for all their outcomes. */
-async function outcomes(lab: Lab, ...lines: string[]): Promise<(ClientOutcome | undefined)[]> {
+async function outcomes(
+  lab: ClusterLab,
+  ...lines: string[]
+): Promise<(ClientOutcome | undefined)[]> {
   const ops: number[] = [];
   for (const line of lines) {
     const answer = await lab.run(line);
@@ -28,7 +31,7 @@ async function outcomes(lab: Lab, ...lines: string[]): Promise<(ClientOutcome | 
   return ops.map((op) => operation(lab.world, op)?.outcome ?? undefined);
 }
 
-const balances = async (lab: Lab) => {
+const balances = async (lab: ClusterLab) => {
   const [read] = await outcomes(lab, 'c3: read ann bob');
   return read?.status === 'ok' && read.result.type === 'read'
     ? Object.fromEntries(read.result.pairs)

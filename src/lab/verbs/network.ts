@@ -3,13 +3,13 @@
 import { paragraph, t } from '../../language/translate.ts';
 import { refusalWords } from '../../projections/topics/commands/refusal-words.ts';
 import { suggestion } from '../../projections/state/format.ts';
-import type { Hold } from '../../sim/network.ts';
+import type { HoldFilter } from '../../sim/network.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import { nodeOf, regionOf, type Args } from '../syntax/line-args.ts';
+import { nodeOf, parseRegion, type Args } from '../syntax/line-args.ts';
 import { LineProblem, type Token } from '../syntax/line-tokens.ts';
-import { anyNode, does, looks, type Action, type Verb } from './verb.ts';
+import { anyNode, toAction, toQuery, type LineAction, type Verb } from './verb.ts';
 import { LABEL } from './pd.ts';
-import type { Timing } from '../../sim/geography.ts';
+import type { LinkTiming } from '../../sim/geography.ts';
 import { zonesText } from '../../projections/topics/cluster/zone-words.ts';
 import { advice } from '../../projections/topics/wording/advice.ts';
 
@@ -30,26 +30,26 @@ export const NETWORK_VERBS: readonly Verb[] = [
     usage: 'isolate NODE',
     what: () => t('Cuts a node off from all other nodes, including clients and PD.'),
     example: 'isolate s1',
-    read: (args) => does({ type: 'isolate', node: anyNode(args) }),
+    read: (args) => toAction({ type: 'isolate', node: anyNode(args) }),
   },
   {
     usage: 'heal [NODE]',
     what: () => t('Repairs all cut links, or those of one node.'),
     example: 'heal',
-    read: (args) => does({ type: 'heal', node: args.done ? null : anyNode(args) }),
+    read: (args) => toAction({ type: 'heal', node: args.done ? null : anyNode(args) }),
   },
   {
     usage: 'cut FROM TO',
     what: () => t('Cuts one direction of a link.'),
     example: 'cut s1 s2',
-    read: (args) => does({ type: 'cut', from: anyNode(args), to: anyNode(args) }),
+    read: (args) => toAction({ type: 'cut', from: anyNode(args), to: anyNode(args) }),
   },
   {
     usage: 'mend FROM TO',
     what: () => t('Repairs one direction of a link.'),
     example: 'mend s1 s2',
     before: ['cut s1 s2'],
-    read: (args) => does({ type: 'mend', from: anyNode(args), to: anyNode(args) }),
+    read: (args) => toAction({ type: 'mend', from: anyNode(args), to: anyNode(args) }),
   },
   {
     usage:
@@ -67,14 +67,14 @@ export const NETWORK_VERBS: readonly Verb[] = [
     read: (args) =>
       isZoneNext(args)
         ? distance(args)
-        : does({ type: 'latency', a: anyNode(args), b: anyNode(args), ...timing(args) }),
+        : toAction({ type: 'latency', a: anyNode(args), b: anyNode(args), ...timing(args) }),
   },
   {
     usage: 'zones',
     isFree: true,
     what: () => t('Lists the nodes in each zone, and the latencies between zones.'),
     example: 'zones',
-    read: () => looks(zonesText),
+    read: () => toQuery(zonesText),
   },
   {
     usage: 'lag NODE DURATION',
@@ -83,14 +83,14 @@ export const NETWORK_VERBS: readonly Verb[] = [
         'Sets the latency of all links of a node. A client that is far away holds its locks longer.',
       ),
     example: 'lag c1 200ms',
-    read: (args) => does({ type: 'lag', node: anyNode(args), latency: args.duration() }),
+    read: (args) => toAction({ type: 'lag', node: anyNode(args), latency: args.duration() }),
   },
   {
     usage: 'loss NODE NODE SHARE%',
     what: () => t('Sets how many messages a link loses, in both directions.'),
     example: 'loss s1 s2 10%',
     read: (args) =>
-      does({ type: 'loss', a: anyNode(args), b: anyNode(args), perMillion: args.share() }),
+      toAction({ type: 'loss', a: anyNode(args), b: anyNode(args), perMillion: args.share() }),
   },
   {
     usage:
@@ -104,7 +104,7 @@ export const NETWORK_VERBS: readonly Verb[] = [
   },
 ];
 
-const timing = (args: Args): Timing => ({
+const timing = (args: Args): LinkTiming => ({
   latency: args.duration(),
   jitter: args.has('jitter') ? args.duration() : 0,
 });
@@ -143,10 +143,10 @@ const emptyZone = (zone: string): string =>
     advice('store', t('To put one there: store label s1 zone={zone}', { zone })),
   ]);
 
-function distance(args: Args): Action {
+function distance(args: Args): LineAction {
   const a = takeZone(args);
   const b = args.has('zone=') ? null : takeZone(args);
-  const action = does({
+  const action = toAction({
     type: 'distance',
     a,
     b,
@@ -156,7 +156,7 @@ function distance(args: Args): Action {
   return empty === undefined ? action : { ...action, note: emptyZone(empty) };
 }
 
-function partition(args: Args): Action {
+function partition(args: Args): LineAction {
   const oneWay = args.flag('oneway');
   const rest = args.rest({ type: 'node', kinds: ['store', 'pd', 'client'], many: true });
   const first = rest[0];
@@ -174,13 +174,13 @@ function partition(args: Args): Action {
     } else if (piece.text !== ',') {
       // Handles `leader of r2`.
       const [, of] = left[0]?.text === 'of' ? left.splice(0, 2) : [];
-      const region = of === undefined ? 1 : regionOf(of, args.names);
+      const region = of === undefined ? 1 : parseRegion(of, args.names);
       groups.at(-1)?.push(nodeOf(piece, ['store', 'pd', 'client'], args.names, region));
     }
   }
   if (groups.length < 2 || groups.some((group) => group.length === 0))
     throw new LineProblem(refusalWords({ kind: 'too-few-sides' }), first ?? null);
-  return does({ type: 'partition', groups, oneWay });
+  return toAction({ type: 'partition', groups, oneWay });
 }
 
 /** Splits `s1,s2|s3` into tokens, each with its position. */
@@ -191,7 +191,7 @@ function pieces(token: Token): Token[] {
   });
 }
 
-function link(args: Args): Action {
+function link(args: Args): LineAction {
   if (args.done) return { type: 'link', at: null };
   const from = anyNode(args);
   const to = anyNode(args);
@@ -202,7 +202,7 @@ function link(args: Args): Action {
     if (word === 'jitter') set.jitter = args.duration();
     else set[`${word}PerMillion`] = args.share();
   }
-  return does({ type: 'link', from, to, latency, ...set });
+  return toAction({ type: 'link', from, to, latency, ...set });
 }
 
 type MessageVerb = 'duplicate' | 'deliver';
@@ -211,7 +211,7 @@ const messageVerb = (word: MessageVerb, what: () => string): Verb => ({
   usage: `${word} MESSAGE`,
   what,
   example: `${word} s1#42`,
-  read: (args) => does({ type: word, message: args.message() }),
+  read: (args) => toAction({ type: word, message: args.message() }),
 });
 
 export const MESSAGE_VERBS: readonly Verb[] = [
@@ -229,8 +229,8 @@ export const MESSAGE_VERBS: readonly Verb[] = [
       ),
     example: 'discard kv-commit from c1',
     read: (args) => {
-      const what = args.take('message-kind', { type: 'words', words: ['all', ...KINDS] });
-      return does({ type: 'drop-kind', ...kindAndEnds(what, args) });
+      const what = args.take('message-kind', { type: 'words', words: ['all', ...MESSAGE_KINDS] });
+      return toAction({ type: 'drop-kind', ...kindAndEnds(what, args) });
     },
   },
   messageVerb('duplicate', () => t('Sends a second copy of a Raft message in flight.')),
@@ -239,7 +239,7 @@ export const MESSAGE_VERBS: readonly Verb[] = [
     usage: 'delay MESSAGE DURATION',
     what: () => t('Makes a message in flight arrive later.'),
     example: 'delay s1#42 50ms',
-    read: (args) => does({ type: 'delay', message: args.message(), by: args.duration() }),
+    read: (args) => toAction({ type: 'delay', message: args.message(), by: args.duration() }),
   },
   {
     usage: 'hold MESSAGE | hold all|KIND [from NODE] [to NODE]',
@@ -261,23 +261,25 @@ function oneOrKind(type: 'hold' | 'drop'): Verb['read'] {
     const what = args.take('message-or-kind', {
       type: type === 'drop' ? 'message' : 'message-kind',
     });
-    if (isMessage(what)) return does({ type, message: args.messageOf(what) });
-    return does({ type: `${type}-kind`, ...kindAndEnds(what, args) });
+    if (isMessage(what)) return toAction({ type, message: args.messageOf(what) });
+    return toAction({ type: `${type}-kind`, ...kindAndEnds(what, args) });
   };
 }
 
 /** Whether the token is a message id, or an expression that evaluates to one. */
 const isMessage = ({ type, text }: Token): boolean => type === 'braces' || /[#\d]/.test(text);
 
-function release(args: Args): Action {
+function release(args: Args): LineAction {
   const what = args.take('message-or-kind', { type: 'message-kind' });
-  if (isMessage(what)) return does({ type: 'release', message: args.messageOf(what) });
+  if (isMessage(what)) return toAction({ type: 'release', message: args.messageOf(what) });
   const rule = kindAndEnds(what, args);
   const whole = rule.kind === null && rule.from === null && rule.to === null;
-  return whole ? does({ type: 'release', message: null }) : does({ type: 'release-kind', ...rule });
+  return whole
+    ? toAction({ type: 'release', message: null })
+    : toAction({ type: 'release-kind', ...rule });
 }
 
-function kindAndEnds(what: Token, args: Args): Hold {
+function kindAndEnds(what: Token, args: Args): HoldFilter {
   const kind = what.text.toLowerCase() === 'all' ? null : messageKind(what);
   const from = args.has('from') ? anyNode(args) : null;
   const to = args.has('to') ? anyNode(args) : null;
@@ -286,14 +288,14 @@ function kindAndEnds(what: Token, args: Args): Hold {
 
 function messageKind(token: Token): string {
   const plain = (text: string): string => text.toLowerCase().replaceAll('-', '');
-  const known = KINDS.find((kind) => plain(kind) === plain(token.text));
+  const known = MESSAGE_KINDS.find((kind) => plain(kind) === plain(token.text));
   if (known !== undefined) return known;
   const unknown = t('Unknown message kind `{word}`.', { word: token.text });
-  throw new LineProblem(paragraph([unknown, suggestion(null, KINDS)]), token);
+  throw new LineProblem(paragraph([unknown, suggestion(null, MESSAGE_KINDS)]), token);
 }
 
 /** The message kinds: raft-rs's message types, client and PD requests, and their responses. */
-export const KINDS: readonly string[] = [
+export const MESSAGE_KINDS: readonly string[] = [
   'MsgAppend',
   'MsgAppendResponse',
   'MsgHeartbeat',

@@ -6,7 +6,7 @@ import { commitStepMeaning } from '../../projections/topics/transactions/commit-
 import type { DiskFault } from '../../sim/disk.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import type { Args } from '../syntax/line-args.ts';
-import { anyNode, does, type Action, type Verb } from './verb.ts';
+import { anyNode, toAction, type LineAction, type Verb } from './verb.ts';
 
 type Simple = 'restart' | 'pause' | 'resume' | 'destroy';
 
@@ -23,7 +23,7 @@ const simple = (word: Simple, what: () => string, aliases: readonly string[] = [
   usage: `${word} NODE`,
   what,
   example: `${word} s1`,
-  read: (args) => does({ type: word, node: anyNode(args) }),
+  read: (args) => toAction({ type: word, node: anyNode(args) }),
 });
 
 const CLIENT = ['client'] as const;
@@ -40,9 +40,9 @@ export const NODE_VERBS: readonly Verb[] = [
     read: (args) => {
       const node = anyNode(args);
       if (!args.has('at', t('a client, at a step of its next commit')))
-        return does({ type: 'kill', node });
+        return toAction({ type: 'kill', node });
       const step = args.oneOf(COMMIT_STEPS, 'commit-step', commitStepMeaning);
-      return does({ type: 'kill-at', node, step });
+      return toAction({ type: 'kill-at', node, step });
     },
   },
   {
@@ -50,7 +50,7 @@ export const NODE_VERBS: readonly Verb[] = [
     what: () => t('Spares a client that was to be killed at a step of its next commit.'),
     example: 'disarm c1',
     before: ['kill c1 at before-answer'],
-    read: (args) => does({ type: 'kill-at', node: args.node(CLIENT, 'client'), step: null }),
+    read: (args) => toAction({ type: 'kill-at', node: args.node(CLIENT, 'client'), step: null }),
   },
   simple('restart', () => t('Starts a node from its disk.'), ['start']),
   simple(
@@ -69,7 +69,7 @@ export const NODE_VERBS: readonly Verb[] = [
         'Makes a disk slow, almost full, full, stuck or lying: it reports writes as durable before they are. With ok it works normally again.',
       ),
     example: 'disk s2 slow 200ms',
-    read: (args) => does({ type: 'disk', node: anyNode(args), fault: diskFault(args) }),
+    read: (args) => toAction({ type: 'disk', node: anyNode(args), fault: diskFault(args) }),
   },
   {
     usage: 'skew NODE DURATION|-DURATION [drift N]',
@@ -88,9 +88,9 @@ function diskFault(args: Args): DiskFault {
   return { type: word === 'ok' ? 'none' : word };
 }
 
-function skew(args: Args): Action {
+function skew(args: Args): LineAction {
   const node = anyNode(args);
   const offset = args.signedDuration();
   const ppm = args.has('drift') ? args.count('drift', 100_000, -100_000) : 0;
-  return does({ type: 'skew', node, offset, ppm });
+  return toAction({ type: 'skew', node, offset, ppm });
 }

@@ -8,26 +8,26 @@ import type { SetRules } from '../../tikv/pd/command.ts';
 import type { LabelConstraint, PlacementRule, RuleRole } from '../../tikv/pd/placement-rules.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
-import { does, looks, type Action } from './verb.ts';
+import { toAction, toQuery, type LineAction } from './verb.ts';
 
 const LABEL_NAME = /^[a-z][a-z0-9_-]{0,30}$/i;
 
 /** Parses PD's non-numeric settings. Returns null if the line is about another setting. */
-export function pdConfig(args: Args, word: 'show' | 'set'): Action | null {
+export function pdConfig(args: Args, word: 'show' | 'set'): LineAction | null {
   const isNamed = (name: string) => args.has(name) || args.has(`replication.${name}`);
   if (isNamed('location-labels'))
     return word === 'show'
-      ? looks((world, reports) => reports.locationLabelsText(world))
+      ? toQuery((world, reports) => reports.locationLabelsText(world))
       : locationLabels(args);
   if (isNamed('isolation-level'))
     return word === 'show'
-      ? looks((world, reports) => reports.isolationLevelText(world))
+      ? toQuery((world, reports) => reports.isolationLevelText(world))
       : isolationLevel(args);
   return null;
 }
 
 /** Reads `zone,rack,host`. Empty quotes mean that labels do not matter. */
-function locationLabels(args: Args): Action {
+function locationLabels(args: Args): LineAction {
   const token = args.take('labels');
   const found = token.text === '' ? [] : token.text.split(',');
   const bad = found.find((key, i) => !LABEL_NAME.test(key) || found.indexOf(key) !== i);
@@ -38,28 +38,28 @@ function locationLabels(args: Args): Action {
       }),
       token,
     );
-  return does({ type: 'pd', request: { type: 'location-labels', labels: found } });
+  return toAction({ type: 'pd', request: { type: 'location-labels', labels: found } });
 }
 
-function isolationLevel(args: Args): Action {
+function isolationLevel(args: Args): LineAction {
   const read = (text: string) => (text === '' || LABEL_NAME.test(text) ? text : null);
   const want = { type: 'free', what: 'label' } as const;
   const label = args.value(want, read, (word) =>
     t("`{word}` is not a label name. Write it like zone, or '''' for none.", { word }),
   );
-  return does({ type: 'pd', request: { type: 'isolation-level', label } });
+  return toAction({ type: 'pd', request: { type: 'isolation-level', label } });
 }
 
-export function placementRules(args: Args): Action {
+export function placementRules(args: Args): LineAction {
   const word = args.oneOf(['show', 'set', 'delete'], 'placement-rules-command');
   if (word === 'show')
-    return looks((world, reports) =>
+    return toQuery((world, reports) =>
       (args.isPdCtl ? reports.placementRulesJson : reports.placementRulesText)(world),
     );
   const group = nameOf(args, (word) =>
     t('`{word}` is not a name for rules. Write it like europe.', { word }),
   );
-  if (word === 'delete') return does({ type: 'pd', request: { type: 'remove-rules', group } });
+  if (word === 'delete') return toAction({ type: 'pd', request: { type: 'remove-rules', group } });
   const range = keyRange(args);
   const place = args.place();
   const rules = readRules(args);
@@ -68,23 +68,23 @@ export function placementRules(args: Args): Action {
       t('Say how many replicas of which role: config placement-rules set europe voter=3 zone=z1'),
       place,
     );
-  return does({ type: 'pd', request: { type: 'set-rules', group, rules, ...range } });
+  return toAction({ type: 'pd', request: { type: 'set-rules', group, rules, ...range } });
 }
 
 /** Parses the commands for key range labels. Only `schedule=deny` is supported. */
-export function regionLabel(args: Args): Action {
+export function regionLabel(args: Args): LineAction {
   const word = args.oneOf(['show', 'set', 'delete'], 'region-label-command');
   if (word === 'show')
-    return looks((world, reports) =>
+    return toQuery((world, reports) =>
       (args.isPdCtl ? reports.regionLabelsJson : reports.regionLabelsText)(world),
     );
   const id = nameOf(args, (word) =>
     t('`{word}` is not a name for labels. Write it like archive.', { word }),
   );
-  if (word === 'delete') return does({ type: 'pd', request: { type: 'unpin-regions', id } });
+  if (word === 'delete') return toAction({ type: 'pd', request: { type: 'unpin-regions', id } });
   const range = keyRange(args);
   args.oneOf(['schedule=deny'], 'region-label');
-  return does({ type: 'pd', request: { type: 'pin-regions', id, ...range } });
+  return toAction({ type: 'pd', request: { type: 'pin-regions', id, ...range } });
 }
 
 const nameOf = (args: Args, wrong: (word: string) => string): string =>
@@ -141,7 +141,7 @@ function readRules(args: Args): PlacementRule[] {
 }
 
 /** Parses `store limit s1 5 add-peer`. The rate is in replicas per minute. */
-export function storeLimit(args: Args, storeOf: () => StoreId): Action {
+export function storeLimit(args: Args, storeOf: () => StoreId): LineAction {
   const store = args.has('all') ? null : storeOf();
   const read = (text: string) => (/^[1-9]\d{0,5}$/.test(text) ? Number(text) : null);
   const wrong = (word: string) =>
@@ -150,5 +150,5 @@ export function storeLimit(args: Args, storeOf: () => StoreId): Action {
     });
   const rate = args.has('none') ? null : args.value({ type: 'free', what: 'rate' }, read, wrong);
   const limit = args.done ? null : args.oneOf(['add-peer', 'remove-peer'], 'kind-of-limit');
-  return does({ type: 'pd', request: { type: 'store-limit', store, limit, rate } });
+  return toAction({ type: 'pd', request: { type: 'store-limit', store, limit, rate } });
 }

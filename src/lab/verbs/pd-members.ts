@@ -4,8 +4,8 @@ import { t } from '../../language/translate.ts';
 import { CONSOLE_NOTATION } from '../pd-ctl/pd-notation.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
-import { asks } from './pd-answers.ts';
-import { looks, type Action, type Verb } from './verb.ts';
+import { pdAction } from './pd-actions.ts';
+import { toQuery, type LineAction, type Verb } from './verb.ts';
 
 export const MEMBER_VERBS: readonly Verb[] = [
   {
@@ -22,15 +22,15 @@ export const MEMBER_VERBS: readonly Verb[] = [
     what: () => t('Shows which of PD’s members are running.'),
     example: 'health',
     read: (args) =>
-      looks((world, reports) =>
+      toQuery((world, reports) =>
         (args.isPdCtl ? reports.healthJson : reports.membersText)(world, CONSOLE_NOTATION),
       ),
   },
 ];
 
-function member(args: Args): Action {
+function member(args: Args): LineAction {
   if (args.done)
-    return looks((world, reports) =>
+    return toQuery((world, reports) =>
       (args.isPdCtl ? reports.membersJson : reports.membersText)(world, CONSOLE_NOTATION),
     );
   if (args.peek() === 'delete' || args.peek() === 'leader_priority')
@@ -41,9 +41,9 @@ function member(args: Args): Action {
   args.oneOf(['leader'], 'subcommand');
   const word = args.done ? 'show' : args.oneOf(['show', 'resign', 'transfer'], 'subcommand');
   if (word === 'show')
-    return looks((world, reports) =>
+    return toQuery((world, reports) =>
       (args.isPdCtl ? reports.leaderJson : reports.leaderText)(world, CONSOLE_NOTATION),
     );
-  const heir = word === 'resign' ? null : args.node(['pd'], 'pd-member');
-  return asks({ type: 'transfer-pd-leader', member: heir });
+  const successor = word === 'resign' ? null : args.node(['pd'], 'pd-member');
+  return pdAction({ type: 'transfer-pd-leader', member: successor });
 }

@@ -16,8 +16,8 @@ import { notADuration, nodeOf, type Args } from '../syntax/line-args.ts';
 import { durationOf } from '../syntax/read-duration.ts';
 import { LineProblem, type Token } from '../syntax/line-tokens.ts';
 import { OPERATOR_WORDS, operatorsOf, type OperatorWord } from '../pd-ctl/pd-select.ts';
-import { asks, knows, numberOf, storeOf } from './pd-answers.ts';
-import type { Action } from './verb.ts';
+import { pdAction, pdQuery, numberOf, storeOf } from './pd-actions.ts';
+import type { LineAction } from './verb.ts';
 
 const OPERATORS = [
   'transfer-leader',
@@ -31,17 +31,17 @@ const OPERATORS = [
   'scatter-region',
 ] as const;
 
-export function operator(args: Args): Action {
+export function operator(args: Args): LineAction {
   const word = args.oneOf(['show', 'add', 'check', 'remove', 'history'], 'operator-command');
-  if (word === 'remove') return asks({ type: 'remove-operator', region: args.region() });
+  if (word === 'remove') return pdAction({ type: 'remove-operator', region: args.region() });
   if (word === 'history')
-    return knows((world, reports) =>
+    return pdQuery((world, reports) =>
       (args.isPdCtl ? reports.operatorHistoryJson : reports.operatorHistoryText)(world),
     );
-  if (word === 'show' || args.done) return shown(args);
+  if (word === 'show' || args.done) return showOperators(args);
   if (word === 'check') {
     const region = args.region();
-    return knows((world, reports) =>
+    return pdQuery((world, reports) =>
       (args.isPdCtl ? reports.operatorStatusJson : reports.operatorText)(world, region),
     );
   }
@@ -49,27 +49,27 @@ export function operator(args: Args): Action {
   const region = args.region();
   switch (type) {
     case 'transfer-peer':
-      return asks({ type, region, from: storeOf(args), to: storeOf(args) });
+      return pdAction({ type, region, from: storeOf(args), to: storeOf(args) });
     case 'transfer-region':
-      return asks({ type, region, peers: targets(args) });
+      return pdAction({ type, region, peers: targets(args) });
     case 'split-region':
       return splitRegion(args, region);
     case 'merge-region':
-      return asks({ type, region, target: args.region() });
+      return pdAction({ type, region, target: args.region() });
     case 'scatter-region':
-      return asks({ type, region });
+      return pdAction({ type, region });
     default:
-      return asks({ type, region, store: storeOf(args) });
+      return pdAction({ type, region, store: storeOf(args) });
   }
 }
 
-function shown(args: Args): Action {
+function showOperators(args: Args): LineAction {
   const kind: OperatorWord | null = args.done
     ? null
     : args.oneOf(OPERATOR_WORDS, 'kind-of-operator');
   return args.isPdCtl
-    ? knows((world, reports) => reports.operatorsJson(world, [kind]))
-    : knows((world, reports) => reports.operatorsText(operatorsOf(world, kind)));
+    ? pdQuery((world, reports) => reports.operatorsJson(world, [kind]))
+    : pdQuery((world, reports) => reports.operatorsText(operatorsOf(world, kind)));
 }
 
 const ROLES = ['leader', 'voter', 'follower', 'learner'] as const;
@@ -82,7 +82,7 @@ function targets(args: Args): RegionTarget[] {
   return found;
 }
 
-function splitRegion(args: Args, region: RegionId): Action {
+function splitRegion(args: Args, region: RegionId): LineAction {
   const space = args.flag('txn') ? 'txn' : 'raw';
   const keys: Bytes[] = [];
   for (let key = args.option('keys', { type: 'key' }); key; key = args.option('keys'))
@@ -111,7 +111,7 @@ function splitRegion(args: Args, region: RegionId): Action {
       t('--txn applies to keys. Leave it out, or add one: --keys m'),
       args.place(),
     );
-  return asks({
+  return pdAction({
     type: 'split-region',
     region,
     policy: keys.length > 0 ? 'usekey' : policy,
@@ -124,7 +124,7 @@ const SHORT_NAMES = SCHEDULER_NAMES.map((name) => name.replace('-scheduler', '')
 
 const SCHEDULER_WORDS = ['show', 'add', 'remove', 'pause', 'resume', 'config'] as const;
 
-export function scheduler(args: Args): Action {
+export function scheduler(args: Args): LineAction {
   const word = args.oneOf(SCHEDULER_WORDS, 'scheduler-command');
   if (word === 'show') return schedulers(args);
   const token = args.take('scheduler', { type: 'words', words: SHORT_NAMES });
@@ -142,7 +142,7 @@ export function scheduler(args: Args): Action {
     );
   if (word === 'config') return schedulerConfig(args, name, token);
   if (word === 'pause' || word === 'resume') {
-    const action = asks(
+    const action = pdAction(
       word === 'pause'
         ? { type: 'pause-scheduler', name, duration: pauseTime(args) }
         : { type: 'resume-scheduler', name },
@@ -157,25 +157,25 @@ export function scheduler(args: Args): Action {
     number === undefined ? null : nodeOf({ ...token, text: number }, ['store'], args.names);
   const id =
     named !== null ? numberOf(named) : isForStores(name) && !args.done ? storeOf(args) : null;
-  return asks({ type: word === 'add' ? 'add-scheduler' : 'remove-scheduler', name, store: id });
+  return pdAction({ type: word === 'add' ? 'add-scheduler' : 'remove-scheduler', name, store: id });
 }
 
-function schedulers(args: Args): Action {
+function schedulers(args: Args): LineAction {
   const status = args.option('status', { type: 'words', words: ['paused'] });
   if (status !== null && status.text !== 'paused')
     throw new LineProblem(
       t('`{word}` is not a status. Use paused.', { word: status.text }),
       status,
     );
-  return knows((world, reports) =>
+  return pdQuery((world, reports) =>
     (args.isPdCtl ? reports.schedulersJson : reports.schedulersText)(world, status !== null),
   );
 }
 
 /** Parses `scheduler config`, which pd-ctl uses to add a store to a running evict-leader-scheduler. */
-function schedulerConfig(args: Args, name: SchedulerName, token: Token): Action {
+function schedulerConfig(args: Args, name: SchedulerName, token: Token): LineAction {
   if (name === 'evict-slow-store-scheduler' && (args.done || args.has('show')))
-    return knows((world, reports) => reports.schedulerConfigJson(world, name));
+    return pdQuery((world, reports) => reports.schedulerConfigJson(world, name));
   if (!isForStores(name))
     throw new LineProblem(
       t(
@@ -185,10 +185,10 @@ function schedulerConfig(args: Args, name: SchedulerName, token: Token): Action 
       token,
     );
   if (args.done || args.has('show'))
-    return knows((world, reports) => reports.schedulerConfigJson(world, name));
+    return pdQuery((world, reports) => reports.schedulerConfigJson(world, name));
   const word = args.oneOf(['add-store', 'delete-store'], 'scheduler-change');
   const type = word === 'add-store' ? 'add-scheduler' : 'remove-scheduler';
-  return asks({ type, name, store: storeOf(args) });
+  return pdAction({ type, name, store: storeOf(args) });
 }
 
 /** As in pd-ctl, a bare number means seconds. */

@@ -7,8 +7,8 @@ import { RECOVERY_TIMEOUT } from '../../tikv/pd/recovery-plan.ts';
 import { nodeOf, type Args } from '../syntax/line-args.ts';
 import { durationOf } from '../syntax/read-duration.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
-import { asks } from './pd-answers.ts';
-import { looks, type Action, type Verb } from './verb.ts';
+import { pdAction } from './pd-actions.ts';
+import { toQuery, type LineAction, type Verb } from './verb.ts';
 
 /** Loaded lazily, because the code is large and few lessons need it. */
 const loadWords = () => import('../../projections/topics/recovery/recovery-words.ts');
@@ -29,16 +29,16 @@ export const UNSAFE: Verb = {
       'Gives up stores for good, and brings back the Regions that lost their majority with them. Writes that only those stores had are lost. Loom names them first, and with --dry-run does nothing else.',
     ),
   example: 'unsafe remove-failed-stores s2,s3 --dry-run',
-  read(args): Action {
+  read(args): LineAction {
     args.oneOf(['remove-failed-stores'], 'unsafe-operation');
-    if (args.has('show')) return looks(async (world) => (await loadWords()).recoveryText(world));
-    if (args.has('abort')) return asks({ type: 'abort-recovery' });
+    if (args.has('show')) return toQuery(async (world) => (await loadWords()).recoveryText(world));
+    if (args.has('abort')) return pdAction({ type: 'abort-recovery' });
     const isDryRun = args.flag('dry-run');
     const timeout = timeoutOf(args);
     const stores = storesOf(args);
     const forecast = (world: World): Promise<string> => forecastOf(world, stores);
-    if (isDryRun) return looks(forecast);
-    return { ...asks({ type: 'remove-failed-stores', stores, timeout }), note: forecast };
+    if (isDryRun) return toQuery(forecast);
+    return { ...pdAction({ type: 'remove-failed-stores', stores, timeout }), note: forecast };
   },
 };
 

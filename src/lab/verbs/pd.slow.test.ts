@@ -2,15 +2,15 @@
 // @ci
 import { describe, expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
-import type { Lab } from '../lab.ts';
+import type { ClusterLab } from '../lab.ts';
 
-async function ready(): Promise<Lab> {
+async function ready(): Promise<ClusterLab> {
   const lab = await labOf(7, { clients: 1 });
   await runAll(lab, ["wait until {leader('r1')}", 'put ann 43', 'wait 2s']);
   return lab;
 }
 
-async function said(lab: Lab, line: string): Promise<string> {
+async function said(lab: ClusterLab, line: string): Promise<string> {
   const answer = await lab.run(line);
   if (!answer.ok) return answer.reason;
   return answer.kind === 'text' ? answer.text : answer.kind;

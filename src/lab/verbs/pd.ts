@@ -10,7 +10,7 @@ import { printable } from '../../base/printable.ts';
 import { encodeKey } from '../../tikv/mvcc/key.ts';
 import { encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
 import { noSuchRegion, type Args } from '../syntax/line-args.ts';
-import { wordOf } from '../../projections/topics/wording/line-word.ts';
+import { wordOf } from '../../projections/topics/wording/console-word.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import {
   CHECK_WORDS,
@@ -21,12 +21,12 @@ import {
   storesIn,
   TOPS,
   topRegions,
-  type Select,
+  type RegionSelector,
 } from '../pd-ctl/pd-select.ts';
-import { asks, knows, storeOf } from './pd-answers.ts';
+import { pdAction, pdQuery, storeOf } from './pd-actions.ts';
 import { storeLimit } from './pd-config.ts';
 import { operator, scheduler } from './pd-operators.ts';
-import { does, looks, type Action, type Verb } from './verb.ts';
+import { toAction, toQuery, type LineAction, type Verb } from './verb.ts';
 import { labeling } from '../../projections/topics/commands/labels.ts';
 
 export const PD_VERBS: readonly Verb[] = [
@@ -98,7 +98,8 @@ export const PD_VERBS: readonly Verb[] = [
     what: () => t('Asks PD to merge the first Region into the second, which must be next to it.'),
     example: 'merge r1001 r1',
     before: ['split m', 'wait 2s'],
-    read: (args) => asks({ type: 'merge-region', region: args.region(), target: args.region() }),
+    read: (args) =>
+      pdAction({ type: 'merge-region', region: args.region(), target: args.region() }),
   },
   {
     aliases: ['scale-out'],
@@ -120,14 +121,14 @@ export const PD_VERBS: readonly Verb[] = [
     example: 'tso',
     read(args) {
       const given = args.done ? null : timestamp(args);
-      return looks((world, reports) => reports.timestampText(world, given));
+      return toQuery((world, reports) => reports.timestampText(world, given));
     },
   },
 ];
 
-function region(args: Args): Action {
-  const some = (select: Select): Action =>
-    knows((world, reports) =>
+function region(args: Args): LineAction {
+  const some = (select: RegionSelector): LineAction =>
+    pdQuery((world, reports) =>
       (args.isPdCtl ? reports.regionsJson : reports.regionLines)(world, select(world)),
     );
   if (args.has('key')) return regionOf(args);
@@ -145,8 +146,8 @@ function region(args: Args): Action {
     t('Which one holds a key: region key {key}', { key: wordOf(text) });
   const id = args.region(byKey);
   return args.isPdCtl
-    ? knows((world, reports) => reports.oneRegionJson(world, id))
-    : knows((world, reports) => reports.regionText(world, id));
+    ? pdQuery((world, reports) => reports.oneRegionJson(world, id))
+    : pdQuery((world, reports) => reports.regionText(world, id));
 }
 
 const REGIONS_MAX = 10_000;
@@ -156,10 +157,10 @@ const limit = (args: Args, usual: number): number =>
 
 const encoded = (key: Bytes, isTxn: boolean): Bytes => (isTxn ? encodeKey : encodeRawKey)(key);
 
-function regionOf(args: Args): Action {
+function regionOf(args: Args): LineAction {
   const { token, isTxn } = args.keyInSpace();
   const key = encoded(token.bytes, isTxn);
-  return knows((world, reports) => {
+  return pdQuery((world, reports) => {
     const [id] = regionsBetween(key, `${key}\0`, 1)(world);
     if (id === undefined)
       return t('PD does not know which Region holds {key}.', { key: printable(token.bytes) });
@@ -167,7 +168,7 @@ function regionOf(args: Args): Action {
   });
 }
 
-function between(args: Args): Select {
+function between(args: Args): RegionSelector {
   const isTxn = args.flag('txn');
   const from = encoded(args.key().bytes, isTxn);
   const isLimit = /^\d+$/.test(args.peek() ?? '');
@@ -175,28 +176,29 @@ function between(args: Args): Select {
   return regionsBetween(from, to, limit(args, 16));
 }
 
-function hot(args: Args): Action {
+function hot(args: Args): LineAction {
   const kind = args.oneOf(['write', 'read', 'store'], 'kind-of-load');
   if (kind === 'store')
-    return knows((world, reports) =>
+    return pdQuery((world, reports) =>
       (args.isPdCtl ? reports.hotStoresJson : reports.hotStoresText)(world),
     );
   const stores: StoreId[] = [];
   while (!args.done) stores.push(storeOf(args));
-  return knows((world, reports) =>
+  return pdQuery((world, reports) =>
     (args.isPdCtl ? reports.hotJson : reports.hotText)(world, { kind, stores }),
   );
 }
 
 const STATES = ['up', 'offline', 'tombstone', 'disconnected', 'down'] as const;
 
-function store(args: Args): Action {
-  if (args.has('delete')) return asks({ type: 'delete-store', store: storeOf(args) });
-  if (args.has('cancel-delete')) return asks({ type: 'cancel-delete-store', store: storeOf(args) });
+function store(args: Args): LineAction {
+  if (args.has('delete')) return pdAction({ type: 'delete-store', store: storeOf(args) });
+  if (args.has('cancel-delete'))
+    return pdAction({ type: 'cancel-delete-store', store: storeOf(args) });
   if (args.has('label')) return label(args);
   if (args.has('limit'))
     return args.done
-      ? knows((world, reports) =>
+      ? pdQuery((world, reports) =>
           (args.isPdCtl ? reports.storeLimitsJson : reports.storeLimitsText)(world),
         )
       : storeLimit(args, () => storeOf(args));
@@ -205,23 +207,23 @@ function store(args: Args): Action {
   const state = args.has('check') ? args.oneOf(STATES, 'state') : null;
   if (state === null && !args.done) {
     const id = storeOf(args);
-    return knows((world, reports) =>
+    return pdQuery((world, reports) =>
       (args.isPdCtl ? reports.oneStoreJson : reports.storeText)(world, id),
     );
   }
-  return knows((world, reports) =>
+  return pdQuery((world, reports) =>
     (args.isPdCtl ? reports.storesJson : reports.storesText)(world, storesIn(world, state)),
   );
 }
 
-function label(args: Args): Action {
+function label(args: Args): LineAction {
   const isStore = !/^(?:c\d+|pd\d*)$/.test(args.peek() ?? '');
   const node = args.node(isStore ? ['store'] : ['pd', 'client'], 'store');
-  if (!isStore && args.has('none')) return does(labeling(node, []));
+  if (!isStore && args.has('none')) return toAction(labeling(node, []));
   const place = args.place();
   const found = /^[a-z][\w-]*$/.test(args.peek() ?? '') ? labelPairs(args) : labels(args);
   if (found.length === 0) throw new LineProblem(t('Name a label: store label s1 zone=z1'), place);
-  return does(labeling(node, found));
+  return toAction(labeling(node, found));
 }
 
 /** Explains a subcommand that pd-ctl has and Loom does not. */
@@ -277,7 +279,7 @@ function labels(args: Args): StoreLabel[] {
   return found;
 }
 
-function join(args: Args): Action {
+function join(args: Args): LineAction {
   const read = (text: string) => {
     const node = text.toLowerCase().replace(/^(?=\d)/, 's');
     const kind = parseNodeId(node)?.kind;
@@ -286,17 +288,17 @@ function join(args: Args): Action {
   const wrong = (word: string) =>
     t('`{word}` is not a store or a client. Name a new one by its number: s4, c2.', { word });
   const node = args.value({ type: 'free', what: 'store' }, read, wrong);
-  return does({ type: 'join', node, labels: labels(args) });
+  return toAction({ type: 'join', node, labels: labels(args) });
 }
 
-function split(args: Args): Action {
+function split(args: Args): LineAction {
   const { token, isTxn } = args.keyInSpace('region-or-key');
   const space = isTxn ? 'txn' : 'raw';
   const number = token.type === 'word' ? /^r?([1-9]\d*)$/i.exec(token.text)?.[1] : undefined;
   const region: RegionId | null = number === undefined ? null : Number(number);
   if (region === null) {
     if (token.bytes === '') throw new LineProblem(t('A key has at least one byte.'), token);
-    return asks({ type: 'split-region', region, policy: 'usekey', keys: [token.bytes], space });
+    return pdAction({ type: 'split-region', region, policy: 'usekey', keys: [token.bytes], space });
   }
   if (isTxn)
     args.refuseMisleading(
@@ -307,7 +309,13 @@ function split(args: Args): Action {
       token,
     );
   if (args.names.regions.includes(region))
-    return asks({ type: 'split-region', region, policy: 'approximate', keys: [], space: 'raw' });
+    return pdAction({
+      type: 'split-region',
+      region,
+      policy: 'approximate',
+      keys: [],
+      space: 'raw',
+    });
   throw new LineProblem(
     paragraph([noSuchRegion(token.text, args.names), t('If you mean a key, put it in quotes.')]),
     token,
@@ -323,7 +331,7 @@ function timestamp(args: Args): number {
 }
 
 /** Expands a setting's short name, such as `max-replicas` to `replication.max-replicas`. */
-export function wholeName(text: string): string {
+export function fullSettingName(text: string): string {
   if (text in SETTINGS) return text;
   const fitting = Object.keys(SETTINGS).filter((name) => name.endsWith(`.${text}`));
   const [only] = fitting;

@@ -2,7 +2,7 @@
 // queries.
 
 import { expect, test } from 'vitest';
-import type { Call } from '../../projections/topics/programs/call.ts';
+import type { ApiCall } from '../../projections/topics/programs/call.ts';
 import { CallLog, CALLS_KEPT } from '../../projections/topics/programs/program-calls.ts';
 import { explainCall } from '../../projections/topics/programs/call-explanation.ts';
 import type { JournalRecord } from '../../sim/record.ts';
@@ -23,7 +23,7 @@ function lastExplanation({ records, lab }: OutsideProgram, isRecorded = false): 
   const { head, say } = explainCall(
     lab.world,
     log,
-    log.items.findLast(({ type }) => type === 'call') as Call,
+    log.items.findLast(({ type }) => type === 'call') as ApiCall,
     isRecorded,
   );
   return `${head} ${say}`.replaceAll('\u00a0', ' ');

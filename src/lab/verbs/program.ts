@@ -5,7 +5,7 @@ import { printable } from '../../base/printable.ts';
 import { t } from '../../language/translate.ts';
 import type { OutsideMessage } from '../../tikv/client/outside.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
-import { does, key, looks, type Verb } from './verb.ts';
+import { toAction, key, toQuery, type Verb } from './verb.ts';
 
 export const CALLS: Verb = {
   usage: 'calls [KEY] [--slow] [--errors]',
@@ -19,7 +19,7 @@ export const CALLS: Verb = {
     const slow = args.flag('slow');
     const errors = args.flag('errors');
     const filter = { key: args.done ? '' : printable(key(args)), slow, errors };
-    return looks((world, reports, { records }) => {
+    return toQuery((world, reports, { records }) => {
       const events = reports.CALL_EVENTS.flatMap((type) => records.ofType(type));
       return reports.callsText(
         world,
@@ -44,7 +44,7 @@ export const OUTSIDE: Verb = {
     try {
       // The message's shape is validated later, like that of every command.
       const parsed = JSON.parse(json.bytes) as OutsideMessage;
-      return does({ type: 'outside', client, to, rpc: method, message: parsed });
+      return toAction({ type: 'outside', client, to, rpc: method, message: parsed });
     } catch {
       throw new LineProblem(t('The message must be JSON, in single quotes.'), json);
     }

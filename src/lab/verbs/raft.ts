@@ -3,12 +3,12 @@
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
 import { parseNodeId, type NodeId } from '../../tikv/ids.ts';
-import type { AdminRequest, WantedChange } from '../../tikv/raftstore/admin-command.ts';
+import type { AdminRequest, RequestedChange } from '../../tikv/raftstore/admin-command.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import { nodeOf, type Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
-import { numberOf } from './pd-answers.ts';
-import { does, type Action, type Verb } from './verb.ts';
+import { numberOf } from './pd-actions.ts';
+import { toAction, type LineAction, type Verb } from './verb.ts';
 
 /** Parses an optional Region. The default is the one in `leader of r2`, or else the first. */
 function regionOr1(args: Args, after?: RegExp): number {
@@ -16,18 +16,19 @@ function regionOr1(args: Args, after?: RegExp): number {
 }
 
 /** Sends the request to the store named by `at s1`, or by default to the leader. */
-function asked(args: Args, region: number, request: AdminRequest): Action {
-  if (args.has('at')) return does({ type: 'admin', node: args.node(['store']), region, request });
+function adminAction(args: Args, region: number, request: AdminRequest): LineAction {
+  if (args.has('at'))
+    return toAction({ type: 'admin', node: args.node(['store']), region, request });
   const leader = args.names.value?.(`leader(${region})`);
   if (leader === undefined || 'problem' in leader || parseNodeId(leader.text) === null)
     throw new LineProblem(
       t('Region {region} has no leader right now. Name a store to ask: at s1', { region }),
       args.place(),
     );
-  return does({ type: 'admin', node: leader.text, region, request });
+  return toAction({ type: 'admin', node: leader.text, region, request });
 }
 
-type Simple = WantedChange['do'];
+type Simple = RequestedChange['do'];
 
 const changeVerb = (word: Simple, what: () => string): Verb => ({
   usage: `${word} [REGION] STORE [at STORE]`,
@@ -36,7 +37,7 @@ const changeVerb = (word: Simple, what: () => string): Verb => ({
   read(args) {
     const region = regionOr1(args);
     const store = numberOf(args.node(['store'], 'store'));
-    return asked(args, region, { type: 'change-peer', changes: [{ do: word, store }] });
+    return adminAction(args, region, { type: 'change-peer', changes: [{ do: word, store }] });
   },
 });
 
@@ -47,7 +48,11 @@ export const RAFT_VERBS: readonly Verb[] = [
     example: 'campaign s2 r1',
     read: (args) => {
       const node = args.node(['store'], 'store');
-      return does({ type: 'campaign', node, region: args.done ? args.regionSoFar : args.region() });
+      return toAction({
+        type: 'campaign',
+        node,
+        region: args.done ? args.regionSoFar : args.region(),
+      });
     },
   },
   {
@@ -58,7 +63,7 @@ export const RAFT_VERBS: readonly Verb[] = [
       ),
     example: 'consistency-check r1 at s1',
     read: (args) =>
-      asked(args, args.done || args.isWord('at') ? args.regionSoFar : args.region(), {
+      adminAction(args, args.done || args.isWord('at') ? args.regionSoFar : args.region(), {
         type: 'consistency-check',
       }),
   },
@@ -72,7 +77,7 @@ export const RAFT_VERBS: readonly Verb[] = [
     read(args) {
       const region = regionOr1(args);
       const to = numberOf(args.node(['store'], 'store'));
-      return asked(args, region, { type: 'transfer-leader', to });
+      return adminAction(args, region, { type: 'transfer-leader', to });
     },
   },
   changeVerb('add-peer', () => t('Adds a replica to a store. It can vote at once.')),
@@ -99,7 +104,7 @@ export const RAFT_VERBS: readonly Verb[] = [
     read(args) {
       const region = regionOr1(args);
       const index = args.done || args.isWord('at') ? null : args.count('index', 999_999_999);
-      return asked(args, region, { type: 'compact-log', index });
+      return adminAction(args, region, { type: 'compact-log', index });
     },
   },
   {
@@ -115,7 +120,7 @@ export const RAFT_VERBS: readonly Verb[] = [
     read(args) {
       const node = args.node(['store'], 'store');
       const region = regionOr1(args);
-      return does({ type: 'admin', node, region, request: { type: 'request-snapshot' } });
+      return toAction({ type: 'admin', node, region, request: { type: 'request-snapshot' } });
     },
   },
   {
@@ -130,7 +135,7 @@ export const RAFT_VERBS: readonly Verb[] = [
       const timers: (readonly [NodeId, number])[] = [];
       do timers.push([args.node(['store'], 'store'), args.duration()]);
       while (!args.done);
-      return does({ type: 'set-timer', region, timers });
+      return toAction({ type: 'set-timer', region, timers });
     },
   },
   {
@@ -141,7 +146,7 @@ export const RAFT_VERBS: readonly Verb[] = [
     read(args) {
       const region = regionOr1(args, /^\d+(\.\d+)?(us|ms|s|m)$/i);
       const timeout = args.done ? 1_500_000 : args.duration();
-      return does({ type: 'set-timer', region, timers: eachStore(args, () => timeout) });
+      return toAction({ type: 'set-timer', region, timers: eachStore(args, () => timeout) });
     },
   },
   {
@@ -152,7 +157,7 @@ export const RAFT_VERBS: readonly Verb[] = [
     read(args) {
       const region = regionOr1(args);
       const timers = eachStore(args, (i, of) => 1_000_000 + Math.floor((9 * i) / of) * 100_000);
-      return does({ type: 'set-timer', region, timers });
+      return toAction({ type: 'set-timer', region, timers });
     },
   },
 ];
@@ -163,10 +168,10 @@ const eachStore = ({ names }: Args, timeout: (i: number, of: number) => number) 
   return stores.map((node, i) => [node, timeout(i, stores.length)] as const);
 };
 
-function joint(args: Args): Action {
+function joint(args: Args): LineAction {
   const region = regionOr1(args, /^([+-]|leave$)/i);
-  if (args.has('leave')) return asked(args, region, { type: 'change-peer', changes: [] });
-  const changes: WantedChange[] = [];
+  if (args.has('leave')) return adminAction(args, region, { type: 'change-peer', changes: [] });
+  const changes: RequestedChange[] = [];
   while (!args.done && !args.isWord('at')) {
     const token = args.take('changes', { type: 'change' });
     for (const text of token.text.split(',')) {
@@ -191,10 +196,10 @@ function joint(args: Args): Action {
       ),
       args.place(),
     );
-  return asked(args, region, { type: 'change-peer', changes });
+  return adminAction(args, region, { type: 'change-peer', changes });
 }
 
-function split(args: Args): Action {
+function split(args: Args): LineAction {
   const region = regionOr1(args);
   const space = args.option('space', { type: 'words', words: ['raw', 'txn'] });
   const named = space?.text ?? 'raw';
@@ -208,5 +213,5 @@ function split(args: Args): Action {
   if (named === 'txn' && keys.length === 0)
     args.refuseMisleading(t('--space applies to keys. Leave it out, or name a key.'), space);
   const policy = keys.length === 0 ? 'approximate' : 'usekey';
-  return asked(args, region, { type: 'split', policy, keys });
+  return adminAction(args, region, { type: 'split', policy, keys });
 }

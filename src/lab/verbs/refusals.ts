@@ -2,11 +2,11 @@
 // and may be reworded.
 
 import type { JournalKind } from '../../projections/topics/journal/journal-sentences.ts';
-import type { Refusal } from '../../sim/commands/refusal.ts';
+import type { CommandRefusal } from '../../sim/commands/refusal.ts';
 
 export type RefusalKind =
   /** The cluster's state or the command's arguments do not allow the command. */
-  | Refusal['kind']
+  | CommandRefusal['kind']
   /** PD received the command and refused it. `detail` says why. */
   | 'pd-refused'
   /** The client has no commit that waits for `continue`. */

@@ -13,9 +13,9 @@ import { type Args } from '../syntax/line-args.ts';
 import { durationOf } from '../syntax/read-duration.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import { pdConfig, placementRules, regionLabel } from './pd-config.ts';
-import { wholeName } from './pd.ts';
-import { switchNamed } from './raft-looks.ts';
-import { does, looks, type Action, type Verb } from './verb.ts';
+import { fullSettingName } from './pd.ts';
+import { switchNamed } from './raft-queries.ts';
+import { toAction, toQuery, type LineAction, type Verb } from './verb.ts';
 
 export const SETTING_VERBS: readonly Verb[] = [
   {
@@ -27,7 +27,11 @@ export const SETTING_VERBS: readonly Verb[] = [
     example: 'mutate M03 on',
     read(args) {
       const rule = switchNamed(args);
-      return does({ type: 'mutate', rule, on: args.oneOf(['on', 'off'], 'on-or-off') === 'on' });
+      return toAction({
+        type: 'mutate',
+        rule,
+        on: args.oneOf(['on', 'off'], 'on-or-off') === 'on',
+      });
     },
   },
   {
@@ -55,11 +59,11 @@ export const SETTING_VERBS: readonly Verb[] = [
         'Draws all further random numbers from a new seed, so the same past gets another future. Timeouts and delays that were already drawn stay.',
       ),
     example: 'reseed 42',
-    read: (args) => does({ type: 'reseed', seed: args.count('seed', SEED_MAX, 0) }),
+    read: (args) => toAction({ type: 'reseed', seed: args.count('seed', SEED_MAX, 0) }),
   },
 ];
 
-function writeRule(args: Args): Action {
+function writeRule(args: Args): LineAction {
   const names = [...WRITABLE_RULES.keys()];
   const named = args.take('rule', { type: 'words', words: names });
   const rule = named.text.toLowerCase();
@@ -70,7 +74,7 @@ function writeRule(args: Args): Action {
     const unknown = t('There is no rule `{word}` that you can write.', { word: named.text });
     throw new LineProblem(paragraph([unknown, suggestion(near, short)]), named);
   }
-  if (args.has('off')) return does({ type: 'write-rule', rule, text: null });
+  if (args.has('off')) return toAction({ type: 'write-rule', rule, text: null });
   const token = args.take('expression');
   if (token.type !== 'braces') {
     const known = series(Object.keys(facts));
@@ -80,7 +84,7 @@ function writeRule(args: Args): Action {
     );
   }
   const compiled = compileWritten(rule, token.text);
-  if (compiled.ok) return does({ type: 'write-rule', rule, text: oneLine(token.text) });
+  if (compiled.ok) return toAction({ type: 'write-rule', rule, text: oneLine(token.text) });
   const { from, to, mistake } = compiled.problem;
   throw new LineProblem(mistakeWords(mistake), {
     from: token.from + 1 + from,
@@ -88,7 +92,7 @@ function writeRule(args: Args): Action {
   });
 }
 
-function config(args: Args): Action {
+function config(args: Args): LineAction {
   const word = args.oneOf(['set', 'show', 'placement-rules', 'region-label'], 'config-command');
   if (word === 'region-label') return regionLabel(args);
   if (word === 'placement-rules') return placementRules(args);
@@ -117,17 +121,17 @@ function config(args: Args): Action {
       ]),
       token,
     );
-  return does({ type: 'config-set', name, value });
+  return toAction({ type: 'config-set', name, value });
 }
 
 /** Handles `config show`, which prints all settings, a single one, or PD's `replication` or `schedule` section. */
-function shown(args: Args): Action {
+function shown(args: Args): LineAction {
   const part = (['replication', 'schedule'] as const).find((each) => args.has(each)) ?? null;
   const isAll = part === null && (args.has('all') || args.done);
   if (args.isPdCtl && (part !== null || isAll))
-    return looks((world, reports) => reports.configJson(world, part));
+    return toQuery((world, reports) => reports.configJson(world, part));
   const shown = part ?? (isAll ? null : settingName(args));
-  return looks((world, reports) => reports.settingsText(world, shown));
+  return toQuery((world, reports) => reports.settingsText(world, shown));
 }
 
 const VALUE_ADVICE = {
@@ -148,7 +152,7 @@ function valueOf(text: string, { unit }: Setting): number | boolean | null {
 function settingName(args: Args): SettingName {
   const token = args.take('setting', { type: 'setting' });
   const names = Object.keys(SETTINGS) as SettingName[];
-  const found = names.find((name) => name === wholeName(token.text));
+  const found = names.find((name) => name === fullSettingName(token.text));
   if (found !== undefined) return found;
   const near = closestWord(token.text, names);
   const unknown = t('There is no setting `{word}`.', { word: token.text });

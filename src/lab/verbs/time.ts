@@ -7,7 +7,7 @@ import type { Micros } from '../../tikv/ids.ts';
 import { WITHIN_MAX } from '../syntax/argument-limits.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
-import type { Action, Verb } from './verb.ts';
+import type { LineAction, Verb } from './verb.ts';
 
 export const TIME_VERBS: readonly Verb[] = [
   {
@@ -30,7 +30,7 @@ export const TIME_VERBS: readonly Verb[] = [
       ),
     example: 'settle',
     before: ['put ann 43'],
-    read: (args) => ({ type: 'settle', within: args.has('within') ? passing(args) : null }),
+    read: (args) => ({ type: 'settle', within: args.has('within') ? waitDuration(args) : null }),
   },
   {
     usage: 'step [--before]',
@@ -52,7 +52,7 @@ export const TIME_VERBS: readonly Verb[] = [
     isFree: true,
     what: () => t('Stops time. Only in the page.'),
     example: 'stop',
-    read(args): Action {
+    read(args): LineAction {
       const node = args.peek() ?? '';
       if (args.names.nodes.includes(node))
         throw new LineProblem(
@@ -101,14 +101,14 @@ export const HELP: Verb = {
   }),
 };
 
-function share(args: Args): Action {
+function share(args: Args): LineAction {
   return { type: 'link', at: args.has('at') ? args.duration() : null };
 }
 
 const SPEED_MIN = 1000;
 const SPEED_MAX = 30_000_000;
 
-function speed(args: Args): Action {
+function speed(args: Args): LineAction {
   if (args.has('max')) return { type: 'pace', pace: { type: 'speed', speed: 'max' } };
   const place = args.place();
   const micros = args.duration();
@@ -121,7 +121,7 @@ function speed(args: Args): Action {
 }
 
 /** Parses a duration to wait, which may be at most one day. */
-function passing(args: Args): Micros {
+function waitDuration(args: Args): Micros {
   const place = args.place();
   const micros = args.duration();
   if (micros <= WITHIN_MAX) return micros;
@@ -131,15 +131,15 @@ function passing(args: Args): Micros {
 // Untranslated: this is a console line.
 const UNTIL = "wait until {leader('r1')}";
 
-function wait(args: Args): Action {
+function wait(args: Args): LineAction {
   if (!args.has('until')) {
     const word = closestWord(args.peek() ?? '', ['until']);
     if (word !== null) throw new LineProblem(t('Did you mean `{word}`?', { word }), args.place());
-    return { type: 'wait', for: passing(args) };
+    return { type: 'wait', for: waitDuration(args) };
   }
   const token = args.take('expression', { type: 'expression' });
   if (token.type !== 'braces')
     throw new LineProblem(t('Put the expression in braces: {example}', { example: UNTIL }), token);
-  const within = args.has('within') ? passing(args) : null;
+  const within = args.has('within') ? waitDuration(args) : null;
   return { type: 'until', expression: token.text, from: token.from + 1, within };
 }

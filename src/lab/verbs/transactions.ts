@@ -3,9 +3,9 @@
 import { t } from '../../language/translate.ts';
 import { AMOUNT_MAX } from '../syntax/argument-limits.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
-import { looks, type Verb, key } from './verb.ts';
+import { toQuery, type Verb, key } from './verb.ts';
 
-export const LOOK_VERBS: readonly Verb[] = [
+export const TXN_QUERY_VERBS: readonly Verb[] = [
   {
     usage: 'txn [NAME]',
     isFree: true,
@@ -13,7 +13,7 @@ export const LOOK_VERBS: readonly Verb[] = [
     example: 'txn t1',
     read(args) {
       const name = args.done ? null : args.transaction();
-      return looks((world, reports) => reports.transactionsText(world, name));
+      return toQuery((world, reports) => reports.transactionsText(world, name));
     },
   },
   {
@@ -24,7 +24,7 @@ export const LOOK_VERBS: readonly Verb[] = [
         'Shows the table of the Transactions tab: the newest steps, the keys’ versions and locks, and the verdict.',
       ),
     example: 'steps',
-    read: () => looks((world, reports) => reports.stepsText(reports.stepsTable(world, world.at))),
+    read: () => toQuery((world, reports) => reports.stepsText(reports.stepsTable(world, world.at))),
   },
   {
     usage: 'mvcc KEY',
@@ -33,7 +33,7 @@ export const LOOK_VERBS: readonly Verb[] = [
     example: 'mvcc ann',
     read: (args) => {
       const name = key(args);
-      return looks((world, reports) => reports.mvccText(world, name), {
+      return toQuery((world, reports) => reports.mvccText(world, name), {
         type: 'versions',
         key: name,
       });
@@ -47,7 +47,7 @@ export const LOOK_VERBS: readonly Verb[] = [
     read: (args) => {
       const from = args.done ? '' : args.optionalKey('first-key').bytes;
       const to = args.done ? '' : args.optionalKey('last-key').bytes;
-      return looks((world, reports) => reports.locksText(world, from, to));
+      return toQuery((world, reports) => reports.locksText(world, from, to));
     },
   },
   {

@@ -2,9 +2,9 @@
 
 import { t } from '../../language/translate.ts';
 import {
-  CHANGE,
-  type HandStep,
-  type StepWish,
+  RELATIVE_VALUE,
+  type ManualStep,
+  type StepRequest,
 } from '../../projections/explanations/actions/offer.ts';
 import { listed } from '../../projections/state/format.ts';
 import { MODES, STEP_KINDS } from '../../sim/mark.ts';
@@ -14,7 +14,7 @@ import { notATxnName, type Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import { key } from './verb.ts';
 
-export function readStepWish(args: Args, client: NodeId): StepWish {
+export function readStepRequest(args: Args, client: NodeId): StepRequest {
   const named = args.option('mode', { type: 'words', words: MODES });
   const mode = MODES.find((each) => each === named?.text);
   if (named !== null && mode === undefined)
@@ -22,7 +22,7 @@ export function readStepWish(args: Args, client: NodeId): StepWish {
       t('`{word}` is not a mode. Use {modes}.', { word: named.text, modes: listed(MODES, 'or') }),
       named,
     );
-  const way: StepWish['way'] = {
+  const options: StepRequest['way'] = {
     ...(mode && { mode }),
     ...(args.flag('async') && { asyncCommit: true }),
     ...(args.flag('one-phase') && { onePc: true }),
@@ -33,7 +33,7 @@ export function readStepWish(args: Args, client: NodeId): StepWish {
     type: 'step',
     client,
     step: readStep(args),
-    way,
+    way: options,
     ...(name && { name }),
     ...(formula && { formula }),
   };
@@ -45,7 +45,7 @@ function readName(args: Args): string | undefined {
   throw new LineProblem(notATxnName(name.text), name);
 }
 
-function readStep(args: Args): HandStep {
+function readStep(args: Args): ManualStep {
   const does = args.oneOf(STEP_KINDS, 'action');
   if (does === 'commit') return { does, stepwise: args.flag('step') };
   if (does === 'rollback') return { does };
@@ -55,7 +55,7 @@ function readStep(args: Args): HandStep {
   }
   const name = key(args);
   if (does !== 'write' && does !== 'insert') return { does, key: name };
-  if (does === 'write' && CHANGE.test(args.peek() ?? ''))
+  if (does === 'write' && RELATIVE_VALUE.test(args.peek() ?? ''))
     return { does, key: name, by: Number(args.take('value').text) };
   return { does, key: name, value: args.bytes('value') };
 }

@@ -2,8 +2,8 @@
 // recorded.
 
 import { paragraph, t } from '../../language/translate.ts';
-import { STAGED, type Wish } from '../../projections/explanations/actions/offer.ts';
-import { FITTED } from '../../projections/explanations/actions/request-offer.ts';
+import { STAGED_ACTIONS, type TryRequest } from '../../projections/explanations/actions/offer.ts';
+import { ADAPTED_REQUESTS } from '../../projections/explanations/actions/request-offer.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { AMOUNT_MAX } from '../syntax/argument-limits.ts';
 import type { Args } from '../syntax/line-args.ts';
@@ -11,13 +11,13 @@ import { DATA_VERBS, TXN_VERBS } from './clients.ts';
 import { anyNode, key, type Verb } from './verb.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import { labelValue } from './pd.ts';
-import { readStepWish } from './try-step.ts';
+import { readStepRequest } from './try-step.ts';
 
-type Fitted = (typeof FITTED)[number];
+type Fitted = (typeof ADAPTED_REQUESTS)[number];
 
-const isFitted = (word: string): word is Fitted => FITTED.some((each) => each === word);
+const isFitted = (word: string): word is Fitted => ADAPTED_REQUESTS.some((each) => each === word);
 
-function readRequest(word: Fitted, args: Args, client: NodeId): Wish {
+function readRequest(word: Fitted, args: Args, client: NodeId): TryRequest {
   const verb = [...DATA_VERBS, ...TXN_VERBS].find(({ usage }) => usage.startsWith(`${word} `));
   const action = verb?.read(args, client);
   // Only `read at 12` does not produce a client request.
@@ -26,7 +26,7 @@ function readRequest(word: Fitted, args: Args, client: NodeId): Wish {
   return { type: 'request', client, request: action.command.request };
 }
 
-function readWish(args: Args, client: NodeId): Wish {
+function readTryRequest(args: Args, client: NodeId): TryRequest {
   const type = args.oneOf(
     [
       'write',
@@ -43,13 +43,13 @@ function readWish(args: Args, client: NodeId): Wish {
       'grow',
       'repair',
       'step',
-      ...STAGED,
-      ...FITTED,
+      ...STAGED_ACTIONS,
+      ...ADAPTED_REQUESTS,
     ],
     'action',
   );
   if (isFitted(type)) return readRequest(type, args, client);
-  if (type === 'step') return readStepWish(args, client);
+  if (type === 'step') return readStepRequest(args, client);
   if (type === 'zone') return { type, node: anyNode(args), zone: labelValue(args, 'zone') };
   if (type === 'write') return { type, restartsStores: args.flag('restart') };
   if (type === 'split' && !args.done)
@@ -75,5 +75,5 @@ export const TRY: Verb = {
       ),
     ]),
   example: 'try write',
-  read: (args, client) => ({ type: 'try', wish: readWish(args, client) }),
+  read: (args, client) => ({ type: 'try', request: readTryRequest(args, client) }),
 };

@@ -1,6 +1,6 @@
 // Options inside a transaction, and what a pessimistic transaction says about a key that it has not locked.
 import { expect, test } from 'vitest';
-import { operation } from '../../projections/topics/cluster/questions.ts';
+import { operation } from '../../projections/topics/cluster/selectors.ts';
 import { endedWords } from '../../projections/topics/clients/outcome-words.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../../sim/record.ts';

@@ -2,21 +2,24 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
-import type { Wish } from '../../projections/explanations/actions/offer.ts';
+import type { TryRequest } from '../../projections/explanations/actions/offer.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
 import type { WhySubject } from '../../projections/explanations/why/answer/subject.ts';
-import type { Traced, TraceSubject } from '../../projections/explanations/why/traced.ts';
+import type {
+  ExplainedTrace,
+  TraceSubject,
+} from '../../projections/explanations/why/explained-trace.ts';
 import type { WhyAnswer } from '../../projections/explanations/why/why.ts';
 import type { Bottleneck } from '../../projections/state/bottleneck.ts';
 import type { TrafficMeasure } from '../../projections/topics/traffic/measure.ts';
 import type { World } from '../../projections/state/world.ts';
-import type { Asked } from '../../projections/topics/journal/search.ts';
+import type { Query } from '../../projections/topics/journal/search.ts';
 import type { Comparison, TransferToCompare } from '../compare/compare.ts';
-import type { Argument } from '../syntax/argument-words.ts';
+import type { ArgumentName } from '../syntax/argument-words.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
-import type { Edit } from '../../sim/rebase.ts';
+import type { RecordingEdit } from '../../sim/rebase.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import type { FigureName } from '../../projections/pictures/views/names.ts';
 import type * as reports from './reports.ts';
@@ -25,13 +28,13 @@ import type * as reports from './reports.ts';
  * A request to show a figure. If `region` is null, the console's text describes the first Region, and the page draws
  * the Region that is in focus.
  */
-interface FigureLook {
+interface FigureQuery {
   readonly type: 'figure';
   readonly name: FigureName;
   readonly region: RegionId | null;
 }
 
-interface InsideLook {
+interface InsideQuery {
   readonly type: 'inside';
   readonly store: NodeId;
   /** The Region to show, or null for the store's first Region. */
@@ -39,16 +42,16 @@ interface InsideLook {
 }
 
 /** The structured result of a query, for callers that can display more than plain text. */
-export type Look =
+export type QueryResult =
   | { readonly type: 'versions'; readonly key: Bytes }
   /** All keys at one timestamp. */
   | { readonly type: 'snapshot'; readonly timestamp: number }
   | { readonly type: 'comparison'; readonly comparison: Comparison }
   | { readonly type: 'why'; readonly answer: WhyAnswer }
-  | ({ readonly type: 'trace'; readonly subject: TraceSubject } & Traced)
+  | ({ readonly type: 'trace'; readonly subject: TraceSubject } & ExplainedTrace)
   | { readonly type: 'traffic'; readonly measure: TrafficMeasure; readonly bottleneck: Bottleneck }
-  | FigureLook
-  | (InsideLook & { readonly region: RegionId })
+  | FigureQuery
+  | (InsideQuery & { readonly region: RegionId })
   /** Help on `word`, or on all verbs if it is null. */
   | { readonly type: 'help'; readonly word: string | null };
 
@@ -66,7 +69,7 @@ export type HistoryRequest =
   | { readonly type: 'name'; readonly number: number; readonly name: string };
 
 /** The change that `what-if` makes to a recorded run before replaying it. */
-export type Change = CommandChange | RuleChange;
+export type WhatIfChange = CommandChange | RuleChange;
 
 /** Switches `rule` off on every node, starting at the time `at`. */
 export interface RuleChange {
@@ -77,12 +80,12 @@ export interface RuleChange {
 
 /** A change to one recorded command. `index` is zero-based, although the console numbers commands from 1. */
 export type CommandChange =
-  | Extract<Edit, { type: 'remove' | 'move' }>
+  | Extract<RecordingEdit, { type: 'remove' | 'move' }>
   /** Moves a `kill c1 at STEP` command to another step of the commit protocol. */
   | { readonly type: 'step'; readonly index: number; readonly step: CommitStep };
 
 /** The result of parsing a console line. */
-export type Action =
+export type LineAction =
   /**
    * Sends a command to the cluster. `note` is extra text for the console's answer, and is not recorded. If it is a
    * function, it receives the cluster's state from before the command.
@@ -92,7 +95,7 @@ export type Action =
       readonly command: Command;
       readonly note?: string | ((world: World) => string | Promise<string>);
     }
-  | { readonly type: 'try'; readonly wish: Wish }
+  | { readonly type: 'try'; readonly request: TryRequest }
   | { readonly type: 'wait'; readonly for: Micros }
   /** Runs the cluster until `expression` is true. `from` is the expression's offset in the console line. */
   | {
@@ -110,16 +113,16 @@ export type Action =
   /** A query, which changes nothing and is not recorded. `tell` produces its answer. */
   | {
       readonly type: 'look';
-      readonly tell: (asked: Asked) => string | Promise<string>;
-      readonly look?: Look;
+      readonly tell: (query: Query) => string | Promise<string>;
+      readonly look?: QueryResult;
     }
   | { readonly type: 'why'; readonly subject: WhySubject | null }
   | { readonly type: 'trace'; readonly subject: TraceSubject }
   | { readonly type: 'traffic'; readonly seconds: number }
-  | FigureLook
-  | InsideLook
+  | FigureQuery
+  | InsideQuery
   /** Replays the run with one change. If `change` is null, it lists the run's commands instead. */
-  | { readonly type: 'what-if'; readonly change: Change | null }
+  | { readonly type: 'what-if'; readonly change: WhatIfChange | null }
   /** Compares ways to commit a bank transfer. Each runs in a separate cluster, so this cluster is not affected. */
   | { readonly type: 'compare'; readonly transfer: TransferToCompare }
   /** Runs, stops or changes the speed of the simulation. The page does this, because it drives virtual time. */
@@ -128,7 +131,7 @@ export type Action =
   | { readonly type: 'link'; readonly at: Micros | null }
   | { readonly type: 'nothing' };
 
-export type CommandAction = Extract<Action, { type: 'command' }>;
+export type CommandAction = Extract<LineAction, { type: 'command' }>;
 
 export interface Verb {
   /** The verb's syntax, starting with its name. */
@@ -145,19 +148,19 @@ export interface Verb {
   /** For a verb that can both query and modify: an example query, and the words that make a line modify the cluster. */
   readonly mixed?: { readonly example: string; readonly changes: readonly string[] };
   /** @throws LineProblem if the arguments are invalid. */
-  readonly read: (args: Args, client: NodeId) => Action;
+  readonly read: (args: Args, client: NodeId) => LineAction;
 }
 
 /** Wraps a command in an action. */
-export const does = (command: Command): CommandAction => ({ type: 'command', command });
+export const toAction = (command: Command): CommandAction => ({ type: 'command', command });
 
-export type Reports = typeof reports;
+export type QueryReports = typeof reports;
 
 /** Creates a read-only action, which answers by calling `tell` with the cluster's state. */
-export const looks = (
-  tell: (world: World, reports: Reports, asked: Asked) => string | Promise<string>,
-  look?: Look,
-): Action => ({
+export const toQuery = (
+  tell: (world: World, reports: QueryReports, query: Query) => string | Promise<string>,
+  look?: QueryResult,
+): LineAction => ({
   type: 'look',
   tell: async (asked) => tell(asked.world, await import('./reports.ts'), asked),
   ...(look && { look }),
@@ -168,7 +171,7 @@ const ANY_NODE = ['store', 'pd', 'client'] as const;
 export const anyNode = (args: Args): NodeId => args.node(ANY_NODE);
 
 /** Reads a key, and rejects an empty one, as TiKV does. */
-export function key(args: Args, what: Argument = 'key'): Bytes {
+export function key(args: Args, what: ArgumentName = 'key'): Bytes {
   const token = args.key(what);
   if (token.bytes === '') throw new LineProblem(t('A key must have at least one byte.'), token);
   return token.bytes;

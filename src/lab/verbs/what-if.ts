@@ -3,12 +3,12 @@
 import { t } from '../../language/translate.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import type { Args } from '../syntax/line-args.ts';
-import type { Change, Verb } from './verb.ts';
-import { switchNamed } from './raft-looks.ts';
+import type { WhatIfChange, Verb } from './verb.ts';
+import { switchNamed } from './raft-queries.ts';
 
 const indexOf = (args: Args): number => args.count('command-number', 999_999) - 1;
 
-function readChange(args: Args): Change {
+function readChange(args: Args): WhatIfChange {
   if (args.has('without', t('leave a command out')))
     return { type: 'remove', index: indexOf(args) };
   if (args.has('mutate', t('switch a rule off'))) {

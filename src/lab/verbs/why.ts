@@ -5,7 +5,7 @@ import { parseNodeId } from '../../tikv/ids.ts';
 import { nodeOf, type Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import type { WhySubject } from '../../projections/explanations/why/answer/subject.ts';
-import type { TraceSubject } from '../../projections/explanations/why/traced.ts';
+import type { TraceSubject } from '../../projections/explanations/why/explained-trace.ts';
 import { anyNode, type Verb } from './verb.ts';
 
 const MOST = 999_999_999;

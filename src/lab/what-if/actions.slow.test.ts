@@ -5,14 +5,14 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { newRng, pick } from '../../base/rng.ts';
-import { versionsNow } from '../../projections/topics/transactions/key-home.ts';
+import { versionsNow } from '../../projections/topics/transactions/key-lookup.ts';
 import { rebase } from '../../sim/rebase.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
-import { firstVisit } from '../../testing/harness/drivers/visitor.ts';
+import { firstVisit } from '../../testing/harness/drivers/new-user.ts';
 import { Histories } from '../histories/histories.ts';
-import type { Change } from '../verbs/verb.ts';
+import type { WhatIfChange } from '../verbs/verb.ts';
 import { actionLine, actionsIn, changeProblem, numberedCommands } from './change.ts';
-import { keyPairs } from './data.ts';
+import { keyPairs } from './key-values.ts';
 import { whatIf } from './what-if.ts';
 
 async function after(...lines: string[]) {
@@ -164,8 +164,8 @@ test('a twin that the visitor made stays', async () => {
 });
 
 const MOVES = [
-  ...['write', 'put bob 7', 'delete ann', 'put ann 3', 'move', 'conflict'].map((wish) => [
-    `try ${wish}`,
+  ...['write', 'put bob 7', 'delete ann', 'put ann 3', 'move', 'conflict'].map((request) => [
+    `try ${request}`,
   ]),
   ['kill pd', 'restart pd'],
   ['kill c1', 'restart c1'],
@@ -190,7 +190,7 @@ test.each([...Array(Number(process.env['LOOM_WHAT_IFS'] ?? 3)).keys()])(
     for (let i = 0; i < 6; i++) {
       const { index } = pick(rng, actions);
       const at = Math.max(0, pick(rng, recording.commands).at + pick(rng, [-1000, 0, 700_000]));
-      const change: Change = i < 2 ? { type: 'remove', index } : { type: 'move', index, at };
+      const change: WhatIfChange = i < 2 ? { type: 'remove', index } : { type: 'move', index, at };
       if (changeProblem(recording, change) !== null) continue;
       const { world } = (await whatIf(recording, change)).other;
       const keys = keyPairs(world, world).flatMap(({ yours }) =>

@@ -5,15 +5,15 @@ import { t } from '../../language/translate.ts';
 import { capital, counted, duration } from '../../projections/state/format.ts';
 import { brokenName } from '../../projections/topics/rules/mutation-words.ts';
 import { firstFew } from '../../projections/topics/clients/request-words.ts';
-import { stepAskedIn, stepWords } from '../../projections/topics/clients/step-requests.ts';
-import type { WhatIfVoice, WhatIfWords } from '../../projections/topics/commands/table.ts';
-import { actorName, OWN_VOICE } from '../../projections/topics/wording/voice.ts';
+import { stepInCommands, txnStepWords } from '../../projections/topics/clients/step-requests.ts';
+import type { WhatIfVoice, WhatIfWords } from '../../projections/topics/commands/words-table.ts';
+import { actorName, AS_USER } from '../../projections/topics/wording/perspective.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import { printCommand } from '../commands/print-command.ts';
-import type { Change, CommandChange } from '../verbs/verb.ts';
-import { type RecordedAction, changedCommand, stepOf } from './change.ts';
-import { whatIfWords } from '../../projections/topics/commands/all.ts';
+import type { WhatIfChange, CommandChange } from '../verbs/verb.ts';
+import { type RecordedAction, changedCommand, killStepOf } from './change.ts';
+import { whatIfWords } from '../../projections/topics/commands/command-words.ts';
 import { askingWords } from '../../projections/topics/commands/clients.ts';
 
 export interface ChangeWords {
@@ -27,7 +27,11 @@ export interface ChangeWords {
   readonly noun: string;
 }
 
-export function changeWords(recording: Recording, change: Change, voice = OWN_VOICE): ChangeWords {
+export function changeWords(
+  recording: Recording,
+  change: WhatIfChange,
+  perspective = AS_USER,
+): ChangeWords {
   if (change.type === 'rule-off') {
     const name = brokenName(change.rule);
     return {
@@ -39,8 +43,11 @@ export function changeWords(recording: Recording, change: Change, voice = OWN_VO
   }
   const timed = changedCommand(recording, change);
   const { command } = timed;
-  const actor = actorName(voice.actor);
-  const { noun, does, done } = actionWords(timed, { ...voice, isYou: voice.actor === 'you' });
+  const actor = actorName(perspective.actor);
+  const { noun, does, done } = actionWords(timed, {
+    ...perspective,
+    isYou: perspective.actor === 'you',
+  });
   const firstDifference = t('{actor} {does}', { actor, does });
   if (change.type === 'remove') {
     const breaksRule = command.type === 'mutate' && command.on;
@@ -54,7 +61,7 @@ export function changeWords(recording: Recording, change: Change, voice = OWN_VO
   }
   const when = whenWords(timed, change);
   const name =
-    change.type === 'step' && change.step === stepOf(command)
+    change.type === 'step' && change.step === killStepOf(command)
       ? t('{command} as it was', { command: noun })
       : t('{command} {when}', { command: noun, when });
   const question = t('What if {actor} had {done} {when}?', { actor, done, when });
@@ -74,7 +81,7 @@ function whenWords(
       : t('{time} later (context: postponed)', { time });
   }
   const by =
-    COMMIT_STEPS.indexOf(change.step) - COMMIT_STEPS.indexOf(stepOf(command) ?? change.step);
+    COMMIT_STEPS.indexOf(change.step) - COMMIT_STEPS.indexOf(killStepOf(command) ?? change.step);
   if (by === 0) return t('at the same step');
   const count = Math.abs(by);
   const number = counted(count);
@@ -83,12 +90,15 @@ function whenWords(
     : t('{number} {count, plural, one {step} other {steps}} later', { number, count });
 }
 
-function actionWords({ command, asked, mark }: RecordedAction, voice: WhatIfVoice): WhatIfWords {
-  const { isYou } = voice;
-  const step = stepAskedIn(asked, mark?.step);
-  if (step !== null) return askingWords(step.client, stepWords(step), isYou);
+function actionWords(
+  { command, asked, mark }: RecordedAction,
+  perspective: WhatIfVoice,
+): WhatIfWords {
+  const { isYou } = perspective;
+  const step = stepInCommands(asked, mark?.step);
+  if (step !== null) return askingWords(step.client, txnStepWords(step), isYou);
   if (asked.length > 1) return quoted(firstFew(asked, 2, printCommand), isYou);
-  return whatIfWords(command, voice) ?? quoted(printCommand(command), isYou);
+  return whatIfWords(command, perspective) ?? quoted(printCommand(command), isYou);
 }
 
 const quoted = (line: string, isYou: boolean): WhatIfWords => ({

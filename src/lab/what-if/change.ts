@@ -4,12 +4,17 @@ import { must } from '../../base/assert.ts';
 import { t } from '../../language/translate.ts';
 import { clock } from '../../projections/state/format.ts';
 import type { Command } from '../../sim/command.ts';
-import { rebase, type Edit, type Rebased, type RebaseOptions } from '../../sim/rebase.ts';
-import { askedIn, type Recording, type TimedCommand } from '../../sim/recording.ts';
+import {
+  rebase,
+  type RecordingEdit,
+  type RebaseResult,
+  type RebaseOptions,
+} from '../../sim/rebase.ts';
+import { mainCommandsOf, type Recording, type TimedCommand } from '../../sim/recording.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { printCommand } from '../commands/print-command.ts';
-import type { Change, CommandChange, RuleChange } from '../verbs/verb.ts';
+import type { WhatIfChange, CommandChange, RuleChange } from '../verbs/verb.ts';
 import { actionAround, isSetup, ownPartOf } from '../../sim/mark.ts';
 import { brokenName } from '../../projections/topics/rules/mutation-words.ts';
 import { ruleIdOf } from '../../sim/broken-rules.ts';
@@ -25,7 +30,7 @@ export function actionAt({ commands }: Recording, index: number): RecordedAction
     ...must(commands[i], 'a command'),
     index: i,
   }));
-  const asked = askedIn(own);
+  const asked = mainCommandsOf(own);
   return asked[0] ? { ...asked[0], asked: asked.map(({ command }) => command) } : null;
 }
 
@@ -43,7 +48,7 @@ export const changedCommand = (
 ): RecordedAction => must(actionAt(recording, index), `command ${index + 1}`);
 
 /** Returns the indexes of the recorded commands that the change removes, moves or modifies. */
-export const changedPart = ({ commands }: Recording, change: Change): number[] =>
+export const changedPart = ({ commands }: Recording, change: WhatIfChange): number[] =>
   change.type === 'rule-off' ? [] : ownPartOf(commands, change.index);
 
 /**
@@ -51,7 +56,7 @@ export const changedPart = ({ commands }: Recording, change: Change): number[] =
  * span around `at`. Loom prepares some actions with setup commands. An action can neither interrupt another action's
  * setup nor come before its own.
  */
-export function closedAround(
+export function forbiddenSpan(
   { commands }: Recording,
   index: number,
   at: Micros,
@@ -66,7 +71,7 @@ export function closedAround(
 }
 
 /** Returns the commit step at which a `kill-at` command kills its client, or null for any other command. */
-export const stepOf = (command: Command): CommitStep | null =>
+export const killStepOf = (command: Command): CommitStep | null =>
   command.type === 'kill-at' ? command.step : null;
 
 export const switchOffCommand = ({ rule }: RuleChange): Command => ({
@@ -91,7 +96,7 @@ function ruleChangeProblem({ commands, end }: Recording, { rule, at }: RuleChang
 }
 
 /** Returns a message that explains why the change cannot be made, or null if it can. */
-export function changeProblem(recording: Recording, change: Change): string | null {
+export function changeProblem(recording: Recording, change: WhatIfChange): string | null {
   if (change.type === 'rule-off') return ruleChangeProblem(recording, change);
   const { commands, end } = recording;
   const number = change.index + 1;
@@ -107,12 +112,12 @@ export function changeProblem(recording: Recording, change: Change): string | nu
     return t('Loom gave command {number} to prepare an action, so it cannot be changed.', {
       number,
     });
-  const closed = change.type === 'move' && closedAround(recording, change.index, change.at);
+  const closed = change.type === 'move' && forbiddenSpan(recording, change.index, change.at);
   if (closed)
     return t('Loom is preparing an action until {time} s. Choose that time or a later one.', {
       time: clock(Math.ceil(closed.to / 1000) * 1000),
     });
-  if (change.type === 'step' && stepOf(timed.command) === null)
+  if (change.type === 'step' && killStepOf(timed.command) === null)
     return t(
       'Command {number} ({line}) does not kill a client at a step of its commit. Give a time, such as 5s.',
       { number, line: printCommand(timed.command) },
@@ -126,11 +131,11 @@ export function changeProblem(recording: Recording, change: Change): string | nu
 }
 
 /** Maps the index of a recorded command to the commands that replace it in the changed history. */
-export type Replaced = ReadonlyMap<number, readonly TimedCommand[]>;
+export type Replacements = ReadonlyMap<number, readonly TimedCommand[]>;
 
 export const commandsWith = (
   { commands }: Recording,
-  replaced: Replaced,
+  replaced: Replacements,
 ): (TimedCommand & { readonly index: number })[] =>
   commands.flatMap((recorded, index) =>
     (replaced.get(index) ?? [recorded]).map((timed) => ({ ...timed, index })),
@@ -144,13 +149,15 @@ function without(commands: Indexed, removed: readonly number[]): Indexed {
   const first = commands.find(({ index }) => index === removed[0]);
   if (first?.mark?.step === undefined || !begins(first)) return rest;
   const { group } = first.mark.step;
-  const heir = rest.find(({ index, mark }) => index > first.index && mark?.step?.group === group);
-  if (heir?.mark?.step === undefined || begins(heir)) return rest;
+  const successor = rest.find(
+    ({ index, mark }) => index > first.index && mark?.step?.group === group,
+  );
+  if (successor?.mark?.step === undefined || begins(successor)) return rest;
   return rest.toSpliced(
-    rest.indexOf(heir),
+    rest.indexOf(successor),
     1,
-    { ...heir, command: first.command },
-    { ...heir, mark: { continues: true, step: { ...heir.mark.step, follows: true } } },
+    { ...successor, command: first.command },
+    { ...successor, mark: { continues: true, step: { ...successor.mark.step, follows: true } } },
   );
 }
 
@@ -163,10 +170,10 @@ const begins = ({ command }: TimedCommand): boolean =>
  */
 export async function runChanged(
   recording: Recording,
-  change: Change,
-  replaced: Replaced,
+  change: WhatIfChange,
+  replaced: Replacements,
   { run = rebase, ...options }: RebaseOptions & { readonly run?: typeof rebase | undefined },
-): Promise<Rebased> {
+): Promise<RebaseResult> {
   const own = changedPart(recording, change);
   const all = commandsWith(recording, replaced);
   const kept = change.type === 'remove' ? without(all, own) : all;
@@ -177,7 +184,7 @@ export async function runChanged(
   );
   const index = kept.findIndex((each) => own.includes(each.index));
   const moved = change.type === 'move' && index >= 0 ? { ...change, index } : null;
-  const edit: Edit | null =
+  const edit: RecordingEdit | null =
     change.type === 'rule-off'
       ? { type: 'add', command: switchOffCommand(change), at: forkOf(recording, change) }
       : moved;
@@ -191,11 +198,11 @@ export async function runChanged(
 }
 
 /** Returns the time at which the changed history diverges from the original. */
-export function forkOf(recording: Recording, change: Change): Micros {
+export function forkOf(recording: Recording, change: WhatIfChange): Micros {
   if (change.type === 'rule-off') {
     // The requested time may fall among the setup commands that prepare an action, which must not be interrupted. In
     // that case, switch the rule off just before them, or at their end if the run begins with them.
-    const setup = closedAround(recording, recording.commands.length, change.at);
+    const setup = forbiddenSpan(recording, recording.commands.length, change.at);
     return setup === null ? change.at : setup.from > 0 ? setup.from - 1 : setup.to;
   }
   const { at } = changedCommand(recording, change);

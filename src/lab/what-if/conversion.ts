@@ -9,7 +9,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import { equalPlain } from '../../base/plain.ts';
 import { t } from '../../language/translate.ts';
 import {
-  asAsked,
+  toRawRequest,
   writeInTransaction,
 } from '../../projections/explanations/actions/request-offer.ts';
 import { shown } from '../../projections/state/format.ts';
@@ -19,8 +19,8 @@ import { rebase, type RebaseOptions } from '../../sim/rebase.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import { actionAt, actionLine, actionsIn, changedCommand } from './change.ts';
-import type { RecordedAction, Replaced } from './change.ts';
-import { samplesIn, Trial, type Stray } from './trial.ts';
+import type { RecordedAction, Replacements } from './change.ts';
+import { samplesIn, ConversionTrial, type StrayWrite } from './conversion-trial.ts';
 
 /** Describes how a history departs from its recording: through a What if change, an undo or another seed. */
 interface Variation {
@@ -28,14 +28,14 @@ interface Variation {
   readonly isFree: (index: number) => boolean;
   readonly moved?: number;
   /** Runs the changed history from the beginning, and reports commands by their index in the recording. */
-  readonly run: (replaced: Replaced, options: RebaseOptions) => Promise<unknown>;
+  readonly run: (replaced: Replacements, options: RebaseOptions) => Promise<unknown>;
   readonly onProgress?: () => void | Promise<void>;
 }
 
 interface Fitted {
-  readonly replaced: Replaced;
+  readonly replaced: Replacements;
   /** The reason that each action was left out, by index. Null means that its conversion could not finish. */
-  readonly leftOut: ReadonlyMap<number, Stray | null>;
+  readonly leftOut: ReadonlyMap<number, StrayWrite | null>;
 }
 
 /**
@@ -46,15 +46,15 @@ export async function fitConversion(recording: Recording, variation: Variation):
   const { run, onProgress = () => undefined } = variation;
   const fitting = new Fitting(recording, variation);
   if (!fitting.isNeeded()) return fitting;
-  let meant: readonly Stray[] | undefined;
+  let meant: readonly StrayWrite[] | undefined;
   // Each repair changes the run, so the next one needs a new trial.
   for (;;) {
-    const trial = new Trial(recording);
+    const trial = new ConversionTrial(recording);
     await run(fitting.replaced, { ...trial.listeners, onProgress });
     const found = trial.strays();
     // The user may have written the key as both kinds on purpose.
     if (found.length > 0 && meant === undefined) {
-      const original = new Trial(recording);
+      const original = new ConversionTrial(recording);
       await rebase(recording, null, { ...original.listeners, onProgress });
       meant = original.strays();
     }
@@ -68,7 +68,7 @@ export const leftOutLines = (recording: Recording, leftOut: Fitted['leftOut']): 
     .filter(({ index }) => leftOut.has(index))
     .map((action) => leftOutWords(action, leftOut.get(action.index) ?? null));
 
-function leftOutWords(action: RecordedAction, stray: Stray | null): string {
+function leftOutWords(action: RecordedAction, stray: StrayWrite | null): string {
   const number = action.index + 1;
   const line = actionLine(action);
   if (stray === null)
@@ -94,13 +94,13 @@ const COPIES_MAX = 8;
 
 class Fitting implements Fitted {
   readonly replaced = new Map<number, readonly TimedCommand[]>();
-  readonly leftOut = new Map<number, Stray | null>();
+  readonly leftOut = new Map<number, StrayWrite | null>();
   readonly #recording: Recording;
   readonly #variation: Variation;
   /** The first command of each conversion after the fork that is not left out. */
   readonly #conversions: Set<number>;
   /** The mismatch that made the moved write switch kinds. */
-  #turned: Stray | null = null;
+  #turned: StrayWrite | null = null;
   #copies = 0;
 
   constructor(recording: Recording, variation: Variation) {
@@ -121,7 +121,7 @@ class Fitting implements Fitted {
   }
 
   /** Repairs the earliest kind of mismatch, which may be causing the others. Returns false if there is none. */
-  repair(trial: Trial, strays: readonly Stray[]): boolean {
+  repair(trial: ConversionTrial, strays: readonly StrayWrite[]): boolean {
     const free = strays.filter(({ index }) => this.#variation.isFree(index));
     if (this.#fitWrites(free.filter(({ space }) => space === 'txn'))) return true;
     // Both histories share everything before the fork, so such a write must stay and the conversion is dropped instead.
@@ -138,7 +138,7 @@ class Fitting implements Fitted {
     return this.#fitWrites(free);
   }
 
-  #fitWrites(strays: readonly Stray[]): boolean {
+  #fitWrites(strays: readonly StrayWrite[]): boolean {
     const seen = new Set<number>();
     for (const stray of strays) {
       const name = this.#nameOf(stray.index);
@@ -153,7 +153,7 @@ class Fitting implements Fitted {
   }
 
   /** Switches the moved write to the other kind. Returns false if it has no equivalent, or was already switched. */
-  #turn(stray: Stray): boolean {
+  #turn(stray: StrayWrite): boolean {
     const { index, command, asked } = changedCommand(this.#recording, stray);
     if (this.#turned !== null || asked.length > 1 || command.type !== 'request') return false;
     const requests =
@@ -248,4 +248,4 @@ function singleWrites(request: ClientRequest): Parameters<typeof writeInTransact
 
 /** Converts a request to its raw equivalent, if there is one. */
 const asRaw = (request: ClientRequest): ClientRequest[] =>
-  [asAsked(request)].filter((raw) => raw !== request);
+  [toRawRequest(request)].filter((raw) => raw !== request);

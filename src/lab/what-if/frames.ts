@@ -3,24 +3,26 @@
 
 import { keepWorld } from '../../projections/state/copy-on-write.ts';
 import type { World } from '../../projections/state/world.ts';
-import { hasLoad } from '../../projections/topics/cluster/questions.ts';
+import { hasLoad } from '../../projections/topics/cluster/selectors.ts';
 import type { Recording } from '../../sim/recording.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import type { Change } from '../verbs/verb.ts';
+import type { WhatIfChange } from '../verbs/verb.ts';
 import { forkOf } from './change.ts';
-import type { Outcome } from './outcome.ts';
-import { whatIf, type Compared, type Side, type WhatIfOptions } from './what-if.ts';
+import type { HistoryOutcome } from './outcome.ts';
+import { whatIf, type WhatIfComparison, type WhatIfSide, type WhatIfOptions } from './what-if.ts';
 
-export interface Frame {
+export interface WorldFrame {
   readonly at: Micros;
   readonly world: World;
 }
 
 /** A history from shortly before the first difference. The last frame is its end. */
-export type Filmed = Pick<Outcome, 'world' | 'operations'> & { readonly frames: readonly Frame[] };
+export type HistoryFrames = Pick<HistoryOutcome, 'world' | 'operations'> & {
+  readonly frames: readonly WorldFrame[];
+};
 
-export type Playable = Compared &
-  Readonly<Record<Side, Filmed>> & {
+export type PlayableWhatIf = WhatIfComparison &
+  Readonly<Record<WhatIfSide, HistoryFrames>> & {
     /** The recording of the changed history. */
     readonly recording: Recording;
   };
@@ -38,12 +40,12 @@ function stepAt(at: Micros, fork: Micros, world: World): Micros {
 
 export async function playableWhatIf(
   recording: Recording,
-  change: Change,
-  options: Pick<WhatIfOptions, 'voice' | 'onProgress'> = {},
-): Promise<Playable> {
+  change: WhatIfChange,
+  options: Pick<WhatIfOptions, 'perspective' | 'onProgress'> = {},
+): Promise<PlayableWhatIf> {
   const fork = forkOf(recording, change);
   const from = Math.max(0, fork - LEAD);
-  const frames: Record<Side, Frame[]> = { yours: [], other: [] };
+  const frames: Record<WhatIfSide, WorldFrame[]> = { yours: [], other: [] };
   const due = { yours: from, other: from };
   const { yours, other, ...compared } = await whatIf(recording, change, {
     ...options,
@@ -55,7 +57,7 @@ export async function playableWhatIf(
       due[side] = due[side] < fork ? Math.max(at, Math.min(next, fork)) : next;
     },
   });
-  const filmed = (side: Side, { world, operations }: Outcome): Filmed => ({
+  const filmed = (side: WhatIfSide, { world, operations }: HistoryOutcome): HistoryFrames => ({
     world,
     operations,
     frames: [...frames[side], { at: Math.max(from, world.at), world }],

@@ -14,7 +14,7 @@ import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { isSetup } from '../../sim/mark.ts';
 
 /** A client operation that a command requested. */
-export interface Asked {
+export interface RequestedOp {
   /** An id that is the same in both histories, unlike the operation's number, which shifts when a request is left out. */
   readonly id: string;
   readonly client: NodeId;
@@ -26,9 +26,9 @@ export interface Asked {
   outcome: ClientOutcome | 'abandoned' | null;
 }
 
-export interface Outcome {
+export interface HistoryOutcome {
   readonly world: World;
-  readonly operations: readonly Asked[];
+  readonly operations: readonly RequestedOp[];
   /** How many operations of workloads succeeded, and how many did not. */
   readonly load: { readonly ok: number; readonly other: number };
   /** The number of elections won since the histories diverged. */
@@ -52,7 +52,7 @@ export class OutcomeReader {
   readonly #fork: Micros;
   readonly #ids: (at: Micros, command: Command) => string;
   readonly #judges = new InvariantMonitor();
-  readonly #operations = new Map<number, Asked>();
+  readonly #operations = new Map<number, RequestedOp>();
   readonly #seen = new Map<string, number>();
   readonly #load = { ok: 0, other: 0 };
   readonly #broken = new Set<string>();
@@ -80,21 +80,21 @@ export class OutcomeReader {
   #begin(at: Micros, command: Command, op: number | null): void {
     if (command.type !== 'request' || op === null) return;
     const id = this.#ids(at, command);
-    const twins = this.#seen.get(id) ?? 0;
-    this.#seen.set(id, twins + 1);
+    const duplicates = this.#seen.get(id) ?? 0;
+    this.#seen.set(id, duplicates + 1);
     const { client, request } = command;
     const open = { startedAt: at, endedAt: null, outcome: null };
-    this.#operations.set(op, { id: `${id} ${twins}`, client, request, ...open });
+    this.#operations.set(op, { id: `${id} ${duplicates}`, client, request, ...open });
   }
 
   #end(at: Micros, op: number, outcome: ClientOutcome | 'abandoned'): void {
-    const asked = this.#operations.get(op);
-    if (asked !== undefined) Object.assign(asked, { endedAt: at, outcome });
+    const requested = this.#operations.get(op);
+    if (requested !== undefined) Object.assign(requested, { endedAt: at, outcome });
     else if (isLoadOp(op) && outcome !== 'abandoned')
       this.#load[outcome.status === 'ok' ? 'ok' : 'other'] += 1;
   }
 
-  outcome(): Outcome {
+  outcome(): HistoryOutcome {
     return {
       world: this.world,
       operations: [...this.#operations.values()],

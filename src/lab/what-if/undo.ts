@@ -3,10 +3,10 @@
 
 import type { Conductor } from '../../sim/conductor.ts';
 import { actionAround } from '../../sim/mark.ts';
-import { rebaseOn, type rebase, type Rebased, type RebaseOptions } from '../../sim/rebase.ts';
+import { rebaseOn, type rebase, type RebaseResult, type RebaseOptions } from '../../sim/rebase.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { droppedWords } from '../recording/divergence.ts';
-import { runChanged, type Replaced } from './change.ts';
+import { runChanged, type Replacements } from './change.ts';
 import { fitConversion, leftOutLines } from './conversion.ts';
 
 /** Runs a conductor that has not reached the action yet. Returns a sentence for each command that is left out. */
@@ -18,7 +18,11 @@ export async function runWithout(
 ): Promise<string[]> {
   const { from, to } = actionAround(recording.commands, index);
   const gone = Array.from({ length: to - from }, (_, i) => [from + i, []] as const);
-  const run = (fitted: Replaced, options: RebaseOptions, on?: typeof rebase): Promise<Rebased> =>
+  const run = (
+    fitted: Replacements,
+    options: RebaseOptions,
+    on?: typeof rebase,
+  ): Promise<RebaseResult> =>
     runChanged(recording, { type: 'remove', index }, new Map([...fitted, ...gone]), {
       ...options,
       run: on,

@@ -7,7 +7,7 @@ import {
   hasManyRegions,
   leaderOf,
   openOperations,
-} from '../../projections/topics/cluster/questions.ts';
+} from '../../projections/topics/cluster/selectors.ts';
 import {
   capital,
   counted,
@@ -17,15 +17,15 @@ import {
   shown,
   seconds,
 } from '../../projections/state/format.ts';
-import { brokenClause } from '../../projections/topics/rules/broken-words.ts';
+import { violationClause } from '../../projections/topics/rules/violation-words.ts';
 import { trafficLoad } from '../../projections/topics/traffic/loads.ts';
 import { measureTraffic } from '../../projections/topics/traffic/measure.ts';
 import { asSentence } from '../../projections/topics/wording/line.ts';
 import { requestWords } from '../../projections/topics/clients/request-words.ts';
-import type { Actor } from '../../projections/topics/wording/voice.ts';
+import type { Actor } from '../../projections/topics/wording/perspective.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import { isPartial, keyPairs, type KeyPair } from './data.ts';
-import type { Asked, Outcome } from './outcome.ts';
+import { isPartial, keyPairs, type KeyPair } from './key-values.ts';
+import type { RequestedOp, HistoryOutcome } from './outcome.ts';
 
 export interface WhatIfVerdict {
   /** The summary: it names the most important difference, and may first say that the data would be the same. */
@@ -35,7 +35,7 @@ export interface WhatIfVerdict {
 }
 
 /** An operation in the original run, and its counterpart in the changed run, which is null if it was refused there. */
-type Twins = readonly [yours: Asked, other: Asked | null];
+type OpPair = readonly [yours: RequestedOp, other: RequestedOp | null];
 
 /** The text for one difference between the runs. It is used either after “But” or as a sentence of its own. */
 interface Clause {
@@ -58,17 +58,18 @@ interface ChangeMade {
 }
 
 /** Describes how the changed run, `other`, differs from the original run, `yours`. */
-export function verdictOf(
-  yours: Outcome,
-  other: Outcome,
+export function whatIfVerdict(
+  yours: HistoryOutcome,
+  other: HistoryOutcome,
   { removed, isRuleOff }: ChangeMade,
   actor: Actor,
 ): WhatIfVerdict {
-  const others = new Map(other.operations.map((asked) => [asked.id, asked]));
-  const twins = yours.operations
-    .map((asked): Twins => [asked, others.get(asked.id) ?? null])
+  const others = new Map(other.operations.map((op) => [op.id, op]));
+  const opPairs = yours.operations
+    .map((op): OpPair => [op, others.get(op.id) ?? null])
     .filter(
-      ([{ id }, twin]) => twin !== null || !removed.some((each) => id.startsWith(`${each} `)),
+      ([{ id }, counterpart]) =>
+        counterpart !== null || !removed.some((each) => id.startsWith(`${each} `)),
     );
   // If either run violated an invariant, replicas may disagree on a raw key's value, so raw keys are not compared.
   const isSound = yours.broken.length + other.broken.length === 0;
@@ -77,14 +78,14 @@ export function verdictOf(
   const invariants = invariantClauses(yours, other, actor);
   const rates = rateClauses(yours, other);
   const rest = [
-    ...few(twins.flatMap(answerClause), (count) =>
+    ...few(opPairs.flatMap(answerClause), (count) =>
       t(
         '{count, plural, one {# more operation} other {# more operations}} would have ended differently',
         { count },
       ),
     ),
     ...lockClauses(keys),
-    ...waitClauses(twins),
+    ...waitClauses(opPairs),
     ...loadClauses(yours, other),
     ...electionClauses(yours, other),
     ...leaderClauses(yours, other),
@@ -98,7 +99,7 @@ export function verdictOf(
   if (first === undefined) {
     const isUnsettled =
       openOperations(yours.world).length > 0 || keys.some((pair) => pair.yours.locked);
-    return { sentence: noDifferenceWords(isRuleOff, isUnsettled), more: jitter(twins) };
+    return { sentence: noDifferenceWords(isRuleOff, isUnsettled), more: jitter(opPairs) };
   }
   if (data !== null || rates.length > 0 || !isSound)
     return { sentence: sentence(first), more: more.map(sentence) };
@@ -135,8 +136,8 @@ function few(clauses: readonly string[], rest: (count: number) => string): Claus
 }
 
 function invariantClauses(
-  { broken: yours }: Outcome,
-  { broken: other }: Outcome,
+  { broken: yours }: HistoryOutcome,
+  { broken: other }: HistoryOutcome,
   actor: Actor,
 ): Clause[] {
   const broken = invariantsWords(other.filter((name) => !yours.includes(name)));
@@ -188,16 +189,16 @@ function invariantsWords([name, ...others]: readonly string[]): {
           name,
           count: others.length,
         });
-  return { checks, harm: brokenClause(name) };
+  return { checks, harm: violationClause(name) };
 }
 
 /**
  * Compares the throughput of the two runs, if either has generated traffic. With traffic, any change alters nearly all
  * of the data, so throughput is the more useful comparison.
  */
-function rateClauses(yours: Outcome, other: Outcome): Clause[] {
+function rateClauses(yours: HistoryOutcome, other: HistoryOutcome): Clause[] {
   if (trafficLoad(yours.world) === null && trafficLoad(other.world) === null) return [];
-  const doneIn = ({ world }: Outcome): number => Math.round(measureTraffic(world, 3).done);
+  const doneIn = ({ world }: HistoryOutcome): number => Math.round(measureTraffic(world, 3).done);
   const actual = doneIn(yours);
   const would = doneIn(other);
   return [
@@ -273,9 +274,9 @@ const ENDING_NOUNS: Readonly<Record<Ending, () => string>> = {
   refused: () => t('being refused'),
 };
 
-export function endingOf(asked: Asked | null): Ending {
-  if (asked === null) return 'refused';
-  const { outcome } = asked;
+export function operationStatus(op: RequestedOp | null): Ending {
+  if (op === null) return 'refused';
+  const { outcome } = op;
   return outcome === null ? 'open' : outcome === 'abandoned' ? outcome : outcome.status;
 }
 
@@ -285,8 +286,8 @@ type Finding =
   | { readonly pairs: readonly (readonly [Bytes, Bytes | null])[] };
 
 /** Returns the data that an operation read, or null if it is not a read or did not succeed. */
-function findingOf(asked: Asked | null): Finding | null {
-  const outcome = asked?.outcome;
+function findingOf(op: RequestedOp | null): Finding | null {
+  const outcome = op?.outcome;
   if (typeof outcome !== 'object' || outcome?.status !== 'ok') return null;
   const { result } = outcome;
   if (result.type === 'get') return { value: result.value };
@@ -305,13 +306,13 @@ function findingWords(finding: Finding): string {
 
 const LONGEST_ANSWER = 60;
 
-function answerClause([yours, other]: Twins): string[] {
+function answerClause([yours, other]: OpPair): string[] {
   const request = t('{client}’s request to {operation}', {
     client: yours.client,
     operation: requestWords(yours.request),
   });
-  const was = endingOf(yours);
-  const would = endingOf(other);
+  const was = operationStatus(yours);
+  const would = operationStatus(other);
   // A request whose client died may have taken effect all the same, so only the answer is known to differ.
   if (was === 'abandoned' && would === 'ok')
     return [t('{request} would have been answered', { request })];
@@ -333,11 +334,12 @@ function answerClause([yours, other]: Twins): string[] {
 /**
  * Compares the latency of each operation that had the same outcome in both runs. The largest difference comes first.
  */
-function waitsOf(twins: readonly Twins[]) {
-  return twins
+function waitsOf(opPairs: readonly OpPair[]) {
+  return opPairs
     .flatMap(([yours, other]) => {
       if (other === null || yours.endedAt === null || other.endedAt === null) return [];
-      if (endingOf(yours) !== endingOf(other) || yours.outcome === 'abandoned') return [];
+      if (operationStatus(yours) !== operationStatus(other) || yours.outcome === 'abandoned')
+        return [];
       const was = yours.endedAt - yours.startedAt;
       const would = other.endedAt - other.startedAt;
       return [{ asked: yours, was, would, by: Math.abs(would - was) }];
@@ -345,8 +347,8 @@ function waitsOf(twins: readonly Twins[]) {
     .toSorted((a, b) => b.by - a.by);
 }
 
-function waitClauses(twins: readonly Twins[]): Clause[] {
-  const clauses = waitsOf(twins)
+function waitClauses(opPairs: readonly OpPair[]): Clause[] {
+  const clauses = waitsOf(opPairs)
     .filter(({ by }) => by >= NOTICEABLE)
     .map(({ asked: { client, request }, was, would }) => {
       const operation = requestWords(request);
@@ -371,14 +373,14 @@ function waitClauses(twins: readonly Twins[]): Clause[] {
   );
 }
 
-function jitter(twins: readonly Twins[]): string[] {
-  const by = waitsOf(twins)[0]?.by ?? 0;
+function jitter(opPairs: readonly OpPair[]): string[] {
+  const by = waitsOf(opPairs)[0]?.by ?? 0;
   return by < 1000
     ? []
     : [t('No wait would have changed by more than {time}.', { time: duration(by) })];
 }
 
-function loadClauses({ load: yours }: Outcome, { load: other }: Outcome): Clause[] {
+function loadClauses({ load: yours }: HistoryOutcome, { load: other }: HistoryOutcome): Clause[] {
   const clauses: string[] = [];
   if (yours.other !== other.other)
     clauses.push(
@@ -397,7 +399,10 @@ function loadClauses({ load: yours }: Outcome, { load: other }: Outcome): Clause
   return clauses.map(afterName);
 }
 
-function electionClauses({ elections: was }: Outcome, { elections: count }: Outcome): Clause[] {
+function electionClauses(
+  { elections: was }: HistoryOutcome,
+  { elections: count }: HistoryOutcome,
+): Clause[] {
   if (was === count) return [];
   if (count === 0) return [inOwnWords(t('no new leader would have been elected'))];
   const text = t(
@@ -411,7 +416,7 @@ function electionClauses({ elections: was }: Outcome, { elections: count }: Outc
  * Reports that the runs end with different leaders. Clusters with several Regions have no single leader, so they are
  * skipped.
  */
-function leaderClauses(yours: Outcome, other: Outcome): Clause[] {
+function leaderClauses(yours: HistoryOutcome, other: HistoryOutcome): Clause[] {
   if (hasManyRegions(yours.world) || hasManyRegions(other.world)) return [];
   const [actual = null, leader = null] = [yours, other].map(({ world }) => {
     const [region] = Object.keys(world.regions);

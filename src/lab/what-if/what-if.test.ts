@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { rebase } from '../../sim/rebase.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
-import type { Lab } from '../lab.ts';
+import type { ClusterLab } from '../lab.ts';
 import { whatIf } from './what-if.ts';
 
 const START = [
@@ -11,13 +11,13 @@ const START = [
   'wait 300ms',
 ];
 
-async function after(...lines: string[]): Promise<Lab> {
+async function after(...lines: string[]): Promise<ClusterLab> {
   const lab = await labOf(2);
   await runAll(lab, [...START, ...lines]);
   return lab;
 }
 
-async function ask(lab: Lab, line: string): Promise<string> {
+async function ask(lab: ClusterLab, line: string): Promise<string> {
   const answer = await lab.run(line);
   const text = answer.ok ? (answer.kind === 'text' ? answer.text : '') : answer.reason;
   return text.replaceAll('\u00a0', ' ');

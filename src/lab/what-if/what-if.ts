@@ -5,15 +5,19 @@ import { t } from '../../language/translate.ts';
 import { refusalWithoutAdvice } from '../../projections/topics/commands/refusal-words.ts';
 import { clock } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
-import { givesAway, OWN_VOICE, type Voice } from '../../projections/topics/wording/voice.ts';
+import {
+  revealsRule,
+  AS_USER,
+  type Perspective,
+} from '../../projections/topics/wording/perspective.ts';
 import type { Command } from '../../sim/command.ts';
-import { rebase, type Rebased, type RebaseOptions } from '../../sim/rebase.ts';
+import { rebase, type RebaseResult, type RebaseOptions } from '../../sim/rebase.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Recording } from '../../sim/recording.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { droppedWords } from '../recording/divergence.ts';
 import { refuse, type Read } from '../recording/recording-format.ts';
-import type { Change } from '../verbs/verb.ts';
+import type { WhatIfChange } from '../verbs/verb.ts';
 import { changeWords, type ChangeWords } from './change-words.ts';
 import {
   changedCommand,
@@ -25,28 +29,28 @@ import {
   runChanged,
   forkOf,
 } from './change.ts';
-import { operationId, OutcomeReader, type Outcome } from './outcome.ts';
-import { verdictOf, type WhatIfVerdict } from './verdict.ts';
+import { operationId, OutcomeReader, type HistoryOutcome } from './outcome.ts';
+import { whatIfVerdict, type WhatIfVerdict } from './verdict.ts';
 import { isSetup } from '../../sim/mark.ts';
 import { fitConversion, leftOutLines } from './conversion.ts';
 import { printCommand } from '../commands/print-command.ts';
 
-export type Side = 'yours' | 'other';
+export type WhatIfSide = 'yours' | 'other';
 
 export interface WhatIfOptions {
   /**
    * Controls the wording of the result: who is named as issuing the commands, and whether a rule that was switched off
    * may be revealed.
    */
-  readonly voice?: Voice;
+  readonly perspective?: Perspective;
   /** Called with the share of the work that is done, from 0 to 1. It may yield the thread, or throw to cancel. */
   readonly onProgress?: (share: number) => void | Promise<void>;
   /** Called for every journal record of both runs. `world` is the cluster's state just before that record. */
-  readonly onRecord?: (side: Side, record: JournalRecord, world: World) => void;
+  readonly onRecord?: (side: WhatIfSide, record: JournalRecord, world: World) => void;
 }
 
-export interface Compared extends ChangeWords, WhatIfVerdict {
-  readonly change: Change;
+export interface WhatIfComparison extends ChangeWords, WhatIfVerdict {
+  readonly change: WhatIfChange;
   /** The virtual time at which the original run and the changed run diverge. */
   readonly fork: Micros;
   readonly end: Micros;
@@ -54,7 +58,8 @@ export interface Compared extends ChangeWords, WhatIfVerdict {
   readonly dropped: readonly string[];
 }
 
-export type WhatIf = Compared & Readonly<Record<Side, Outcome & { readonly rebased: Rebased }>>;
+export type WhatIf = WhatIfComparison &
+  Readonly<Record<WhatIfSide, HistoryOutcome & { readonly rebased: RebaseResult }>>;
 
 /**
  * Replays the recording with and without the change, and compares the two runs. The caller must first validate the
@@ -62,8 +67,8 @@ export type WhatIf = Compared & Readonly<Record<Side, Outcome & { readonly rebas
  */
 export async function whatIf(
   recording: Recording,
-  change: Change,
-  { voice = OWN_VOICE, onProgress, onRecord }: WhatIfOptions = {},
+  change: WhatIfChange,
+  { perspective = AS_USER, onProgress, onRecord }: WhatIfOptions = {},
 ): Promise<WhatIf> {
   const changed = change.type === 'rule-off' ? null : changedCommand(recording, change);
   const part = changedPart(recording, change).flatMap((i) => recording.commands[i] ?? []);
@@ -85,7 +90,7 @@ export async function whatIf(
     run: (fitted, options) => runChanged(recording, change, fitted, options),
     onProgress: () => onProgress?.(0),
   });
-  const run = async (side: Side) => {
+  const run = async (side: WhatIfSide) => {
     const reader = new OutcomeReader(recording, fork, side === 'yours' ? operationId : movedIds);
     const options: RebaseOptions = {
       onRecords: (records) => {
@@ -105,7 +110,7 @@ export async function whatIf(
   const other = await run('other');
   const dropped = other.rebased.dropped.filter(
     ({ command, index }) =>
-      !givesAway(command, voice) && !isSetup(recording.commands[index ?? -1] ?? {}),
+      !revealsRule(command, perspective) && !isSetup(recording.commands[index ?? -1] ?? {}),
   );
   // A run may convert its sample keys from raw to transactional. A write that is moved to the other side of that
   // conversion changes its kind as well. Its operations then have no counterparts in the changed run, so they are
@@ -121,13 +126,18 @@ export async function whatIf(
     end,
     yours,
     other,
-    ...changeWords(recording, change, voice),
-    ...verdictOf(yours, other, { removed, isRuleOff: change.type === 'rule-off' }, voice.actor),
+    ...changeWords(recording, change, perspective),
+    ...whatIfVerdict(
+      yours,
+      other,
+      { removed, isRuleOff: change.type === 'rule-off' },
+      perspective.actor,
+    ),
     dropped: [...leftOutLines(recording, leftOut), ...droppedWords(dropped, refusalWithoutAdvice)],
   };
 }
 
-function headingOf(recording: Recording, { change, fork }: Compared): string {
+function headingOf(recording: Recording, { change, fork }: WhatIfComparison): string {
   if (change.type === 'rule-off')
     return t('With one more command at {time} s ({line})', {
       time: clock(fork),
@@ -148,7 +158,7 @@ function headingOf(recording: Recording, { change, fork }: Compared): string {
 }
 
 /** Formats the comparison for the console and the command line. */
-export function whatIfLines(recording: Recording, compared: Compared): string[] {
+export function whatIfLines(recording: Recording, compared: WhatIfComparison): string[] {
   const { question, fork, firstDifference, dropped, sentence, more } = compared;
   return [
     question,
@@ -163,7 +173,7 @@ export function whatIfLines(recording: Recording, compared: Compared): string[] 
 /** Returns the output of the `what-if` console command. If `change` is null, it lists the recorded commands. */
 export async function answerWhatIf(
   recording: Recording,
-  change: Change | null,
+  change: WhatIfChange | null,
   onProgress: (share: number) => Promise<void>,
 ): Promise<Read<{ readonly text: string }>> {
   if (change === null)

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { stateIn } from '../../grading/gradebook.ts';
+import { cellStatus } from '../../grading/gradebook.ts';
 import { writeHandIn } from '../../grading/hand-in.ts';
 import { attemptWith } from '../../scenes/check-scene.ts';
 import { playScene } from '../../scenes/play-scene.ts';
@@ -75,7 +75,7 @@ describe.each(KEEP_UP.map((source, place) => ({ ...sceneOf(source), place })))(
         'ada.json': await handIn('Ada', solution),
         'ben.json': await handIn('Ben', ['load traffic 5/s']),
       });
-      expect(rows.flatMap(({ cells }) => cells.map(stateIn))).toEqual(['solved', 'attempted']);
+      expect(rows.flatMap(({ cells }) => cells.map(cellStatus))).toEqual(['solved', 'attempted']);
     });
   },
 );

@@ -2,10 +2,10 @@
 
 import { expect, test } from 'vitest';
 import { THIS_THREAD as threads } from '../../experiments/jobs.ts';
-import { answerOf, methodWords } from '../../experiments/odds/answer.ts';
+import { oddsAnswerOf, methodWords } from '../../experiments/odds/answer.ts';
 import { oddsSvg } from '../../experiments/odds/chart/odds-chart.ts';
 import { searchOdds } from '../../experiments/odds/search.ts';
-import { surveyRun } from '../../experiments/odds/work/survey.ts';
+import { scanRun } from '../../experiments/odds/work/scan-run.ts';
 import { traceOf } from '../../experiments/odds/work/trace.ts';
 import { endingOf } from '../../experiments/run-ending.ts';
 import { readRecording } from '../../lab/recording/recording-format.ts';
@@ -39,10 +39,10 @@ test.each([
 
 test('the odds explain a timeout that never ran out, and their points and labels', async () => {
   const recording = await recordingOf('split-chance', 2, 167);
-  const surveyed = await surveyRun({ recording, outcome: 'split-vote' });
+  const surveyed = await scanRun({ recording, outcome: 'split-vote' });
   if (!surveyed.ok) throw new Error(surveyed.reason);
   const odds = await searchOdds(surveyed.survey, { threads, runs: 60 });
-  const parts = answerOf(odds).paragraphs.flat();
+  const parts = oddsAnswerOf(odds).paragraphs.flat();
   expect(parts.map(({ text }) => text).join('')).toMatch(
     /the vote can split\. S5’s timeout was too long to get ahead of S4/,
   );

@@ -1,7 +1,7 @@
 // The cluster setup for every course item that measures traffic. A challenge's revision includes its settings, so these
 // are kept separate from the settings of Traffic in the workbench.
 
-import { evenBorders, PEOPLE } from '../../base/people.ts';
+import { evenSplitKeys, PEOPLE } from '../../base/people.ts';
 
 /** A store handles 25 requests per second. Slow stores saturate with few requests, which keeps a run short. */
 export const BUSY_STORES = {
@@ -27,7 +27,7 @@ export const PUT_EVERYONE: readonly string[] = [PEOPLE.slice(0, 50), PEOPLE.slic
 
 /** Splits the first Region into parts that each get the same share of the traffic. */
 export const splitEvenly = (parts: number): string =>
-  `split-at-leader r1 ${evenBorders(parts).join(' ')}`;
+  `split-at-leader r1 ${evenSplitKeys(parts).join(' ')}`;
 
 /** Splits the first Region into five, of which the middle one gets 92% of the traffic. */
 export const SPLIT_UNEVENLY = 'split-at-leader r1 ali ana yuki zia';

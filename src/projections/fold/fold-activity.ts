@@ -11,18 +11,18 @@ import type { ClientEvent } from '../../tikv/client/event.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { PdEvent } from '../../tikv/pd/event.ts';
 import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
-import { givenIn } from '../topics/commands/given.ts';
-import { hasManyRegions, leaderOf, termSpans } from '../topics/cluster/questions.ts';
+import { issuedIn } from '../topics/commands/issued-command.ts';
+import { hasManyRegions, leaderOf, termSpans } from '../topics/cluster/selectors.ts';
 import { mapped } from '../topics/cluster/region-map.ts';
 import type { Operation } from '../state/clients.ts';
-import { own, type Own } from '../state/copy-on-write.ts';
+import { own, type Writable } from '../state/copy-on-write.ts';
 import {
   type ItemOf,
   ACTIVITY_KEPT,
   type ActivityFacts,
   type ActivityItem,
-  type Single,
-  type Topic,
+  type SingleEvent,
+  type ActivityTopic,
 } from '../state/activity.ts';
 import { operatorOn, transfersTo } from '../state/pd.ts';
 import type { World } from '../state/world.ts';
@@ -33,8 +33,13 @@ import { trafficLoad } from '../topics/traffic/loads.ts';
 import { isWriteStep, stepAround } from '../topics/clients/step-requests.ts';
 
 /** Appends an item, removing the earlier item that it continues. */
-export function put(world: World, at: Micros, facts: ActivityFacts, earlier?: ActivityItem): void {
-  const activity: Own<World['history']> = own(world, world, 'history');
+export function putActivity(
+  world: World,
+  at: Micros,
+  facts: ActivityFacts,
+  earlier?: ActivityItem,
+): void {
+  const activity: Writable<World['history']> = own(world, world, 'history');
   if (earlier !== undefined) activity.splice(activity.lastIndexOf(earlier), 1);
   const count = (earlier?.count ?? 0) + 1;
   activity.push(
@@ -44,7 +49,7 @@ export function put(world: World, at: Micros, facts: ActivityFacts, earlier?: Ac
 }
 
 /** Finds the item of this kind that a new event should be merged into. */
-export function openItem<Type extends ActivityItem['type']>(
+export function mergeableItem<Type extends ActivityItem['type']>(
   { history: activity }: World,
   type: Type,
   fits: (item: ItemOf<Type>) => boolean = () => true,
@@ -55,17 +60,17 @@ export function openItem<Type extends ActivityItem['type']>(
   return found?.type === type ? (found as ItemOf<Type>) : undefined;
 }
 
-function putSingle(world: World, at: Micros, topic: Topic, single: Single): void {
+function putSingle(world: World, at: Micros, topic: ActivityTopic, single: SingleEvent): void {
   const newest = world.history.at(-1);
   const isRepeat = newest?.type === 'single' && equalPlain(newest.single, single);
-  put(world, at, { type: 'single', topic, single }, isRepeat ? newest : undefined);
+  putActivity(world, at, { type: 'single', topic, single }, isRepeat ? newest : undefined);
 }
 
 /** Call this before the command is folded. */
 export function noteCommand(world: World, at: Micros, command: Command): void {
   // The client's own events cover these two commands.
   if (command.type === 'request' || command.type === 'outside') return;
-  const given = givenIn(world, command);
+  const given = issuedIn(world, command);
   const hitsLeader =
     (command.type === 'kill' || command.type === 'pause') && isTheLeader(world, command.node);
   const traffic = ('client' in command ? world.clients[command.client]?.load : trafficLoad(world))
@@ -78,7 +83,7 @@ export function noteCommand(world: World, at: Micros, command: Command): void {
   });
 }
 
-const NO_SETUP: Single & { type: 'setup' } = {
+const NO_SETUP: SingleEvent & { type: 'setup' } = {
   type: 'setup',
   converted: [],
   written: [],
@@ -87,7 +92,7 @@ const NO_SETUP: Single & { type: 'setup' } = {
 
 /** Merges all the setup commands of one action into one item. */
 export function noteSetup(world: World, at: Micros, command: Command, mark: Mark = {}): void {
-  const item = openItem(world, 'single');
+  const item = mergeableItem(world, 'single');
   const earlier =
     item?.single.type === 'setup' && (mark.isOpening || item.at === at) ? item.single : NO_SETUP;
   const setup = { ...earlier };
@@ -97,9 +102,9 @@ export function noteSetup(world: World, at: Micros, command: Command, mark: Mark
     const list = mark.role === 'convert' ? 'converted' : 'written';
     setup[list] = [...setup[list], command.request.key];
   } else return;
-  const activity: Own<World['history']> = own(world, world, 'history');
+  const activity: Writable<World['history']> = own(world, world, 'history');
   if (earlier !== NO_SETUP && item !== undefined) activity.splice(activity.lastIndexOf(item), 1);
-  put(world, at, {
+  putActivity(world, at, {
     type: 'single',
     topic: setup.converted.length > 0 ? 'convert' : 'setup',
     single: setup,
@@ -112,7 +117,7 @@ function isTheLeader(world: World, node: NodeId): boolean {
   return only !== undefined && leaderOf(world, only.region.id)?.store === node;
 }
 
-function commandTopic(world: World, command: Command): Topic {
+function commandTopic(world: World, command: Command): ActivityTopic {
   if (command.type === 'kill')
     return world.nodes[command.node]?.kind === 'client' ? 'kill-client' : 'kill';
   if (command.type === 'pause' || command.type === 'restart') return command.type;
@@ -132,13 +137,13 @@ export function noteElection(
   if (isFirst && world.timeline.splits.some(({ made }) => made === region)) return;
   const operator = operatorOn(world.pd, region);
   if (operator !== null && transfersTo(operator, store)) return;
-  const earlier = openItem(world, 'elections');
+  const earlier = mergeableItem(world, 'elections');
   const regions = [...new Set([...(earlier?.regions ?? []), region])];
   const stores = [...new Set([...(earlier?.stores ?? []), store])];
   const [gap] = [earlier?.gap ?? [], leaderGap(world, region, store, at) ?? []]
     .flat()
     .toSorted((a, b) => b.to - b.from - (a.to - a.from));
-  put(
+  putActivity(
     world,
     at,
     { type: 'elections', regions, stores, store, term, isOnlyRegion, ...(gap && { gap }) },
@@ -155,7 +160,7 @@ export function noteSplit(
   const known = world.regions[region]?.region;
   const part = regions.find(({ id }) => id === region);
   if (known === undefined || part === undefined || !isNewer(part, known)) return;
-  const earlier = openItem(world, 'splits');
+  const earlier = mergeableItem(world, 'splits');
   const count = Object.keys(world.regions).length;
   const keys = regions
     .filter(({ startKey }) => startKey !== known.startKey)
@@ -166,7 +171,7 @@ export function noteSplit(
   const bySize = !isOrdered && !isHot && earlier?.bySize !== false;
   const before = earlier?.before ?? count;
   const after = count + regions.length - 1;
-  put(
+  putActivity(
     world,
     at,
     { type: 'splits', before, after, region, keys, bySize, ...(byLoad && { byLoad }) },
@@ -186,11 +191,11 @@ export function noteMerge(
   if (event.type === 'raftstore/merge-rolled-back')
     return putSingle(world, at, 'merge-rolled-back', { type: 'merge-rolled-back', region: to.id });
   const after = Object.keys(world.regions).length - 1;
-  put(
+  putActivity(
     world,
     at,
     { type: 'merges', source: event.source.id, target, after },
-    openItem(world, 'merges'),
+    mergeableItem(world, 'merges'),
   );
 }
 
@@ -212,7 +217,7 @@ export function notePd(world: World, at: Micros, member: NodeId, event: PdEvent)
   const type = plan === undefined ? null : moveKind(plan);
   if (plan === undefined || type === null) return;
   const each = plan.reason.type === 'size' ? replicasOnEach(world) : null;
-  put(world, at, { type, plan, each }, openItem(world, type));
+  putActivity(world, at, { type, plan, each }, mergeableItem(world, type));
 }
 
 function moveKind({ steps }: OperatorPlan): 'replica-moves' | 'leader-moves' | null {
@@ -242,13 +247,13 @@ export function noteClient(world: World, at: Micros, client: NodeId, event: Clie
     // The traffic charts count the traffic's requests, including those that end after it has stopped.
     const running = world.clients[client]?.load;
     if (running?.load.kind === 'traffic') return;
-    const earlier = openItem(world, 'load', (item) => item.client === client);
+    const earlier = mergeableItem(world, 'load', (item) => item.client === client);
     if (!running && !earlier && world.traffic.lastLoad?.client === client) return;
     const failed = (earlier?.failed ?? 0) + (outcome.status === 'ok' ? 0 : 1);
-    return put(world, at, { type: 'load', client, failed }, earlier);
+    return putActivity(world, at, { type: 'load', client, failed }, earlier);
   }
   const operation = world.clients[client]?.ended.at(-1);
-  if (operation?.op !== op || isPrelude(world, operation)) return;
+  if (operation?.op !== op || isIntermediate(world, operation)) return;
   const { request, unseen, isUnlocked = false, isLockLost, fallback, setback = null } = operation;
   const ended = {
     client,
@@ -271,19 +276,19 @@ export function noteClient(world: World, at: Micros, client: NodeId, event: Clie
  * Whether the operation is only an intermediate step. A whole-transaction action lists only its commit, and a manual step
  * lists one outcome unless it only writes.
  */
-function isPrelude(world: World, { op, request, outcome }: Operation): boolean {
+function isIntermediate(world: World, { op, request, outcome }: Operation): boolean {
   if (outcome?.status !== 'ok') return false;
   const step = stepAround(world, op);
   if (step !== null)
     return request.type === 'begin' || request !== step.request || isWriteStep(step);
   if (!['begin', 'buffered'].includes(outcome.result.type)) return false;
   const { list } = world.deeds;
-  const action = list.find((deed) => deed.op === op)?.action;
-  const last = list.findLast((deed) => deed.action === action)?.command;
+  const action = list.find((issued) => issued.op === op)?.action;
+  const last = list.findLast((issued) => issued.action === action)?.command;
   return last?.type === 'request' && last.request.type === 'commit';
 }
 
-function topicOf({ outcome }: Operation): Topic {
+function topicOf({ outcome }: Operation): ActivityTopic {
   if (outcome?.status === 'undetermined') return 'unknown';
   if (outcome?.status !== 'ok') return 'answer';
   const { result } = outcome;

@@ -17,20 +17,20 @@ import {
   ENDED_KEPT,
   type ClientState,
   type Operation,
-  type Try,
+  type CallAttempt,
   type ReadCall,
 } from '../state/clients.ts';
-import { setbackOf } from '../topics/clients/setback.ts';
-import { unseenBy } from '../topics/clients/unseen.ts';
+import { hiddenCauseOf } from '../topics/clients/hidden-cause.ts';
+import { unseenBy } from '../topics/clients/other-key-space.ts';
 import { errorsIn } from '../topics/programs/wire.ts';
 import { endWrite, markWrite } from './fold-timeline.ts';
-import { own, ownClient, ownEntry, type Own } from '../state/copy-on-write.ts';
+import { own, ownClient, ownEntry, type Writable } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';
 import { isSetupOp } from '../state/samples.ts';
 import { creditFor, isFollowed, withRead } from './fold-reads.ts';
 import { stateIn } from '../topics/cluster/replica-state.ts';
-import type { Message } from '../../tikv/node/message.ts';
-import { readingOf } from '../topics/clients/reading.ts';
+import type { NodeMessage } from '../../tikv/node/message.ts';
+import { readDetailsOf } from '../topics/clients/read-details.ts';
 
 const leaderNode = (leader: Peer | null): NodeId | null =>
   leader === null ? null : storeNode(leader.storeId);
@@ -80,9 +80,9 @@ export function foldClient(world: World, at: Micros, node: NodeId, event: Client
       return end(world, client, at, event);
     case 'client/routed':
       client.routed = { at, ops: [...routedAt(client, at), event.op] };
-      return goOn(world, node, at, event);
+      return foldAttempt(world, node, at, event);
     case 'client/backed-off':
-      return goOn(world, node, at, event);
+      return foldAttempt(world, node, at, event);
     case 'client/read-ts-chosen':
     case 'client/stale-ts-chosen': {
       const operation = ownOperation(world, node, (each) => each.op === event.op);
@@ -98,7 +98,7 @@ export function foldClient(world: World, at: Micros, node: NodeId, event: Client
 export const routedAt = ({ routed }: ClientState, at: Micros): readonly number[] =>
   routed?.at === at ? routed.ops : [];
 
-function goOn(
+function foldAttempt(
   world: World,
   node: NodeId,
   at: Micros,
@@ -119,24 +119,28 @@ function goOn(
   }
 }
 
-function noteTry(operation: Own<Operation>, call: number, news: Partial<Try>): void {
+function noteTry(
+  operation: Writable<Operation>,
+  call: number,
+  changes: Partial<CallAttempt>,
+): void {
   const { tries = [] } = operation;
-  operation.tries = tries.map((each) => (each.call === call ? withFields(each, news) : each));
+  operation.tries = tries.map((each) => (each.call === call ? withFields(each, changes) : each));
 }
 
 /** Like `noteTry`, for the client's open operation that made the call. */
-function noteCall(world: World, node: NodeId, call: number, news: Partial<Try>): void {
+function noteCall(world: World, node: NodeId, call: number, changes: Partial<CallAttempt>): void {
   const operation = ownOperation(world, node, ({ calls }) => calls.includes(call));
-  if (operation !== undefined) noteTry(operation, call, news);
+  if (operation !== undefined) noteTry(operation, call, changes);
 }
 
 /** Returns a mutable copy of the first open operation that matches. */
 function ownOperation(
   world: World,
   node: NodeId,
-  isMeant: (operation: Operation) => boolean,
-): Own<Operation> | undefined {
-  const place = world.clients[node]?.open.findIndex(isMeant) ?? -1;
+  matches: (operation: Operation) => boolean,
+): Writable<Operation> | undefined {
+  const place = world.clients[node]?.open.findIndex(matches) ?? -1;
   const client = place < 0 ? undefined : ownClient(world, node);
   return client && ownEntry(world, own(world, client, 'open'), place);
 }
@@ -149,7 +153,7 @@ export function foldStatement(world: World, node: NodeId, op: number, txnTs: num
 
 function start(
   world: World,
-  client: Own<ClientState>,
+  client: Writable<ClientState>,
   at: Micros,
   event: EventOfType<'client/op-started'>,
 ): void {
@@ -193,7 +197,7 @@ export function missingLockOf(
 
 function end(
   world: World,
-  client: Own<ClientState>,
+  client: Writable<ClientState>,
   at: Micros,
   event: EventOfType<'client/op-ended'>,
 ): void {
@@ -204,10 +208,10 @@ function end(
   own(world, client, 'open').splice(place, 1);
   const ended = own(world, client, 'ended');
   const unseen = unseenBy(world, operation.request);
-  const setback = setbackOf(world, operation, outcome);
-  const behind = setback !== null && { setback };
+  const hiddenCause = hiddenCauseOf(world, operation, outcome);
+  const behind = hiddenCause !== null && { setback: hiddenCause };
   const credit = outcome.status === 'ok' && operation.reads && creditFor(world, operation);
-  const reading = outcome.status === 'ok' && readingOf(world, operation, outcome.result);
+  const reading = outcome.status === 'ok' && readDetailsOf(world, operation, outcome.result);
   ended.push({
     ...operation,
     ...(reading && { reading }),
@@ -259,7 +263,7 @@ export function foldCall(
   operation.calling = false;
   operation.calls = [...operation.calls, message.id].slice(-CALLS_KEPT);
   const { id: call, context, request } = message;
-  const tried: Try = {
+  const tried: CallAttempt = {
     call,
     store: to,
     region: context.regionId,
@@ -277,9 +281,9 @@ export function foldCall(
 /** A read sends its calls for several Regions together, so each call is matched with its own route. */
 function foldRead(
   world: World,
-  client: Own<ClientState>,
+  client: Writable<ClientState>,
   { at, to: store }: { readonly at: Micros; readonly to: NodeId },
-  { id: call, context, request }: Extract<Message, { type: 'kv-request' | 'txn-request' }>,
+  { id: call, context, request }: Extract<NodeMessage, { type: 'kv-request' | 'txn-request' }>,
 ): void {
   const { regionId: region } = context;
   const [op, ...ops] = routedAt(client, at);
@@ -303,13 +307,18 @@ function foldRead(
   });
 }
 
-function noteRead(world: World, node: NodeId, call: number, news: () => Partial<ReadCall>): void {
-  const isMeant = (each: ReadCall): boolean => each.call === call;
-  const operation = ownOperation(world, node, ({ reads }) => reads?.some(isMeant) === true);
+function noteRead(
+  world: World,
+  node: NodeId,
+  call: number,
+  changes: () => Partial<ReadCall>,
+): void {
+  const matches = (each: ReadCall): boolean => each.call === call;
+  const operation = ownOperation(world, node, ({ reads }) => reads?.some(matches) === true);
   if (operation?.reads === undefined) return;
   // The network may deliver a request twice, and the client takes the first answer.
   operation.reads = operation.reads.map((each) =>
-    isMeant(each) && each.state === undefined ? { ...each, ...news() } : each,
+    matches(each) && each.state === undefined ? { ...each, ...changes() } : each,
   );
 }
 

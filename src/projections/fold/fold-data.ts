@@ -9,10 +9,10 @@ import type { EntryContent, RaftstoreEvent } from '../../tikv/raftstore/event.ts
 import type { RegionState } from '../state/cluster.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import { entryAt } from '../state/log-window.ts';
-import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
+import { own, ownEntry, type Writable } from '../state/copy-on-write.ts';
 import type { Replica } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
-import { dataAt, placeOf } from '../state/region-data.ts';
+import { dataAt, keyIndexOf } from '../state/region-data.ts';
 
 /** Folds an entry that `replica` has applied. */
 export function foldRegionData(
@@ -45,16 +45,16 @@ function overwritten(region: RegionState, content: EntryContent): AppliedEntry['
   if ('key' in content) return [[content.key, dataAt(region, content.key)]];
   if (content.type === 'batch') return content.writes.map(([key]) => [key, dataAt(region, key)]);
   return content.type === 'delete-range' && content.space === 'raw'
-    ? region.data.slice(...placesOf(region, content))
+    ? region.data.slice(...indexRangeOf(region, content))
     : NONE;
 }
 
 /** The indexes at which a key range begins and ends in the data. */
-function placesOf(
+function indexRangeOf(
   region: RegionState,
   { from, to }: { from: string; to: string },
 ): [number, number] {
-  return [placeOf(region, from), to === '' ? region.data.length : placeOf(region, to)];
+  return [keyIndexOf(region, from), to === '' ? region.data.length : keyIndexOf(region, to)];
 }
 
 /** Remembers the entry, because an unsafe recovery may have to name it and undo it. */
@@ -81,7 +81,7 @@ export function splitData(world: World, from: RegionState, parts: readonly Regio
   }
 }
 
-function apply(world: World, region: Own<RegionState>, content: EntryContent): void {
+function apply(world: World, region: Writable<RegionState>, content: EntryContent): void {
   switch (content.type) {
     case 'put':
       return setData(world, region, content.key, content.value);
@@ -91,7 +91,7 @@ function apply(world: World, region: Own<RegionState>, content: EntryContent): v
       region.data = merged(region, new Map(content.writes));
       return;
     case 'delete-range': {
-      const [first, end] = placesOf(region, content);
+      const [first, end] = indexRangeOf(region, content);
       if (content.space === 'raw') own(world, region, 'data').splice(first, end - first);
       return;
     }
@@ -110,10 +110,10 @@ function merged(
   writes: ReadonlyMap<string, string | null>,
 ): RegionState['data'] {
   const { data } = region;
-  const pairs: Own<RegionState['data']> = [];
+  const pairs: Writable<RegionState['data']> = [];
   let next = 0;
   for (const key of [...writes.keys()].toSorted()) {
-    const place = placeOf(region, key);
+    const place = keyIndexOf(region, key);
     while (next < place) pairs.push(data[next++]!);
     if (data[next]?.[0] === key) next += 1;
     const value = writes.get(key) ?? null;
@@ -122,8 +122,13 @@ function merged(
   return pairs.concat(data.slice(next));
 }
 
-function setData(world: World, region: Own<RegionState>, key: string, value: string | null): void {
-  const place = placeOf(region, key);
+function setData(
+  world: World,
+  region: Writable<RegionState>,
+  key: string,
+  value: string | null,
+): void {
+  const place = keyIndexOf(region, key);
   const known = region.data[place]?.[0] === key ? 1 : 0;
   const data = own(world, region, 'data');
   if (value === null) data.splice(place, known);

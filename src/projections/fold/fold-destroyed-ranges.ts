@@ -8,11 +8,11 @@ import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { own } from '../state/copy-on-write.ts';
 import type { DestroyedRows } from '../state/mvcc.ts';
 import type { World } from '../state/world.ts';
-import { foldRangeGone, foldReturned } from './fold-mvcc.ts';
+import { foldRangeGone, restoreRows } from './fold-mvcc.ts';
 
 type DiskEvent = EventOfType<`disk/${string}`>;
 
-function keep(world: World, destroyed: readonly DestroyedRows[]): void {
+function setDestroyed(world: World, destroyed: readonly DestroyedRows[]): void {
   own(world, world, 'transactions').destroyed = [...destroyed];
 }
 
@@ -27,7 +27,8 @@ export function foldRangeDestroyed(
 ): void {
   const { versions, destroyed } = world.transactions;
   const rows = (versions[store] ?? []).filter(({ key }) => isInRange(key, range));
-  if (rows.length > 0) keep(world, [...destroyed, { store, rows, write: null, durableAt: null }]);
+  if (rows.length > 0)
+    setDestroyed(world, [...destroyed, { store, rows, write: null, durableAt: null }]);
   foldRangeGone(world, at, store, range);
 }
 
@@ -41,7 +42,7 @@ export function foldDestroyWrite(world: World, at: Micros, store: NodeId, event:
     if (event.type === 'disk/write-started') return { ...each, write: each.write ?? event.write };
     return each.write === event.write ? { ...each, durableAt: at + delay } : each;
   };
-  keep(
+  setDestroyed(
     world,
     destroyed.map(afterEvent).filter((each) => isUndecided(each, at)),
   );
@@ -52,8 +53,8 @@ export function foldDestroyLost(world: World, at: Micros, store: NodeId): void {
   const { destroyed } = world.transactions;
   if (destroyed.length === 0) return;
   for (const each of destroyed.toReversed())
-    if (each.store === store && isUndecided(each, at)) foldReturned(world, store, each.rows);
-  keep(
+    if (each.store === store && isUndecided(each, at)) restoreRows(world, store, each.rows);
+  setDestroyed(
     world,
     destroyed.filter((each) => each.store !== store),
   );

@@ -2,7 +2,7 @@
 // the prewrite of an async commit that fell back for a reader's push: both write a lock with a late min_commit_ts. This
 // file corrects that, since only a push needs an earlier lock.
 
-import { own, type Own } from '../state/copy-on-write.ts';
+import { own, type Writable } from '../state/copy-on-write.ts';
 import { entryAt, fillEntries } from '../state/log-window.ts';
 import { versionsOn } from '../state/mvcc.ts';
 import type { LogEntry, Replica } from '../state/raft.ts';
@@ -13,7 +13,7 @@ const isPush = ({ content }: LogEntry): boolean =>
 
 export function foldEntries(
   world: World,
-  replica: Own<Replica>,
+  replica: Writable<Replica>,
   entries: readonly LogEntry[],
 ): void {
   const log = own(world, replica, 'log');

@@ -9,7 +9,7 @@ import { isRaw } from '../../tikv/client/request.ts';
 import { limitOf, trafficOptions } from '../../tikv/client/traffic.ts';
 import { SECOND, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import type { CallProgress, ClientState } from '../state/clients.ts';
-import { own, ownClient, ownEntry, type Own } from '../state/copy-on-write.ts';
+import { own, ownClient, ownEntry, type Writable } from '../state/copy-on-write.ts';
 import type { RegionSamples } from '../state/traffic.ts';
 import type { World } from '../state/world.ts';
 import { currentWaits } from '../topics/traffic/current-waits.ts';
@@ -58,11 +58,11 @@ export function sampleWaits(world: World, until: Micros): void {
 }
 
 function sampleClient(world: World, { open, load }: ClientState, at: Micros): void {
-  const underWay = new Map<RegionId, number>();
+  const inFlight = new Map<RegionId, number>();
   for (const operation of open) {
     if (!isLoadOp(operation.op) || !isRaw(operation.request)) continue;
     const region = operation.region ?? 0;
-    underWay.set(region, (underWay.get(region) ?? 0) + 1);
+    inFlight.set(region, (inFlight.get(region) ?? 0) + 1);
     const waits = own(world, ownSamples(world, region), 'waits');
     for (const wait of currentWaits(world, operation, at)) {
       const key = `${wait.cost} ${wait.nodes.join(' ')}`;
@@ -72,12 +72,12 @@ function sampleClient(world: World, { open, load }: ClientState, at: Micros): vo
   // Other loads have one limit for all Regions, so no single Region throttles them.
   if (load?.load.kind !== 'traffic') return;
   const { keys } = trafficOptions(load.load);
-  for (const [region, count] of underWay)
+  for (const [region, count] of inFlight)
     if (count >= limitOf(world.regions[region]?.region ?? null, keys))
       ownSamples(world, region).atLimit += 1;
 }
 
-function ownSamples(world: World, region: RegionId): Own<RegionSamples> {
+function ownSamples(world: World, region: RegionId): Writable<RegionSamples> {
   const counts = own(world, own(world, world, 'traffic'), 'current');
   const samples = own(world, counts, 'samples');
   samples[region] ??= { waits: {}, atLimit: 0 };

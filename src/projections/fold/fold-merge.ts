@@ -15,7 +15,7 @@ import type { World } from '../state/world.ts';
 const marksOf = (world: World) => own(world, own(world, world, 'timeline'), 'merges');
 
 /** Updates the newest merge of this source, unless it has ended. */
-function change(world: World, source: RegionId, how: (mark: MergeMark) => Partial<MergeMark>) {
+function updateMerge(world: World, source: RegionId, how: (mark: MergeMark) => Partial<MergeMark>) {
   const { merges } = world.timeline;
   const place = merges.findLastIndex((mark) => mark.source.id === source);
   const mark = merges[place];
@@ -56,53 +56,58 @@ export function foldMergeOrder(world: World, at: Micros, event: PdEvent): void {
   const { steps, reason } = plan;
   if (event.type === 'pd/operator-created') {
     // PD may order a merge again while the stores are still working on it.
-    change(world, source.id, ({ frozenAt }) => (frozenAt === null ? { endedAt: at } : {}));
+    updateMerge(world, source.id, ({ frozenAt }) => (frozenAt === null ? { endedAt: at } : {}));
     if (isOpen(world, source.id) || world.regions[source.id] === undefined) return;
     const lacking = (a: Region, b: Region) =>
       a.peers.filter(({ storeId }) => b.peers.every((peer) => peer.storeId !== storeId));
-    const heirs = lacking(target, source);
+    const successors = lacking(target, source);
     const moves = lacking(source, target).flatMap(({ storeId }, i) => {
-      const heir = heirs[i];
-      return heir === undefined ? [] : [{ from: storeNode(storeId), to: storeNode(heir.storeId) }];
+      const successor = successors[i];
+      return successor === undefined
+        ? []
+        : [{ from: storeNode(storeId), to: storeNode(successor.storeId) }];
     });
     begin(world, at, { source, target, reason, moves, linedUpAt: steps.length > 1 ? null : at });
   } else if (event.type === 'pd/operator-step-finished' && event.step === steps.length - 2)
-    change(world, source.id, () => ({ linedUpAt: at }));
+    updateMerge(world, source.id, () => ({ linedUpAt: at }));
   else if (event.type === 'pd/operator-ended')
-    change(world, source.id, ({ frozenAt }) => (frozenAt === null ? { endedAt: at } : {}));
+    updateMerge(world, source.id, ({ frozenAt }) => (frozenAt === null ? { endedAt: at } : {}));
 }
 
 /** Ends the merges that have not frozen yet, because PD loses its operators when it restarts. */
 export function dropMergeOrders(world: World, at: Micros): void {
   for (const { source, frozenAt, endedAt } of world.timeline.merges)
-    if (frozenAt === null && endedAt === null) change(world, source.id, () => ({ endedAt: at }));
+    if (frozenAt === null && endedAt === null)
+      updateMerge(world, source.id, () => ({ endedAt: at }));
 }
 
 /** Call before the event is folded. Only the first store that applies a step counts. */
 export function foldMerge(world: World, at: Micros, store: NodeId, event: RaftstoreEvent): void {
   switch (event.type) {
     case 'raftstore/merge-prepared':
-      if (isNews(world, event.to)) freeze(world, at, event.to, event.target);
+      if (hasNewerVersion(world, event.to)) freeze(world, at, event.to, event.target);
       return;
     case 'raftstore/admin-proposed':
       if (event.command === 'commit-merge')
-        change(world, Number(event.detail.slice(1)), ({ index, mergedAt }) => ({
+        updateMerge(world, Number(event.detail.slice(1)), ({ index, mergedAt }) => ({
           index: mergedAt === null ? event.index : index,
         }));
       return;
     case 'raftstore/merge-rolled-back':
-      if (isNews(world, event.to)) change(world, event.region, () => ({ endedAt: at }));
+      if (hasNewerVersion(world, event.to))
+        updateMerge(world, event.region, () => ({ endedAt: at }));
       return;
     case 'raftstore/region-merged':
-      if (isNews(world, event.to)) change(world, event.source.id, () => ({ index: event.index }));
+      if (hasNewerVersion(world, event.to))
+        updateMerge(world, event.source.id, () => ({ index: event.index }));
       return takeOver(world, at, event.to);
     // A store that lost power may have persisted a step that it never reported.
     case 'raftstore/peer-started': {
       const { region, mergingInto = 0 } = event;
       const target = world.regions[mergingInto]?.region;
-      if (target !== undefined && isNews(world, region)) freeze(world, at, region, target);
-      else if (isNews(world, region))
-        change(world, region.id, ({ frozenAt }) => (frozenAt === null ? {} : { endedAt: at }));
+      if (target !== undefined && hasNewerVersion(world, region)) freeze(world, at, region, target);
+      else if (hasNewerVersion(world, region))
+        updateMerge(world, region.id, ({ frozenAt }) => (frozenAt === null ? {} : { endedAt: at }));
       return takeOver(world, at, region);
     }
     case 'raftstore/peer-destroyed':
@@ -115,12 +120,12 @@ export function foldMerge(world: World, at: Micros, store: NodeId, event: Raftst
   }
 }
 
-const isNews = ({ regions }: World, { id, epoch }: Region): boolean =>
+const hasNewerVersion = ({ regions }: World, { id, epoch }: Region): boolean =>
   epoch.version > (regions[id]?.region.epoch.version ?? Infinity);
 
 function freeze(world: World, at: Micros, source: Region, target: Region): void {
   if (!isOpen(world, source.id)) begin(world, at, { source, target });
-  change(world, source.id, ({ linedUpAt }) => ({
+  updateMerge(world, source.id, ({ linedUpAt }) => ({
     source,
     target,
     linedUpAt: linedUpAt ?? at,
@@ -131,7 +136,8 @@ function freeze(world: World, at: Micros, source: Region, target: Region): void 
 /** Removes the older Regions that this one now covers, and gives it their data. */
 function takeOver(world: World, at: Micros, region: Region): void {
   const known = world.regions[region.id];
-  if (known === undefined || !isNews(world, region) || covers(known.region, region)) return;
+  if (known === undefined || !hasNewerVersion(world, region) || covers(known.region, region))
+    return;
   const parts = Object.values(world.regions).filter(
     ({ region: part }) => part.epoch.version < region.epoch.version && covers(region, part),
   );
@@ -142,7 +148,7 @@ function takeOver(world: World, at: Micros, region: Region): void {
   for (const { region: part } of parts) {
     if (part.id === region.id) continue;
     delete regions[part.id];
-    change(world, part.id, () => ({ mergedAt: at }));
+    updateMerge(world, part.id, () => ({ mergedAt: at }));
   }
   regions[region.id] = { ...known, region, data, whole: parts.every(({ whole }) => whole) };
 }
@@ -153,7 +159,7 @@ function leave(world: World, at: Micros, store: NodeId, region: RegionId): void 
   const isLeft = Object.entries(world.replicas).some(
     ([other, replicas]) => other !== store && replicas[region]?.initialized === true,
   );
-  if (!isLeft) change(world, region, () => ({ endedAt: at }));
+  if (!isLeft) updateMerge(world, region, () => ({ endedAt: at }));
 }
 
 /** A store that missed a merge starts a replica of a Region that no longer exists. */

@@ -4,7 +4,7 @@ import { SECOND, storeNode, type Micros, type NodeId, type RegionId } from '../.
 import { own } from '../state/copy-on-write.ts';
 import { operatorOn, transfersTo, type OperatorState } from '../state/pd.ts';
 import { addMark, type MoveMark } from '../state/timeline.ts';
-import type { Counts } from '../state/traffic.ts';
+import type { SecondCounts } from '../state/traffic.ts';
 import type { World } from '../state/world.ts';
 import { mapRegions } from '../topics/cluster/region-map.ts';
 
@@ -20,7 +20,7 @@ function markMove(world: World, id: RegionId, move: Move): void {
   addMark(moves, { ...move, region, seconds: 0, requests: 0, allRequests: 0, regions: 0 });
 }
 
-const moverOf = ({ plan }: OperatorState): MoveMark['by'] =>
+const initiatorOf = ({ plan }: OperatorState): MoveMark['by'] =>
   plan.reason.type === 'asked' ? 'user' : 'pd';
 
 /** Call this before the new leader's term is marked. An election that nobody ordered is not a move. */
@@ -30,7 +30,7 @@ export function markLeaderMove(world: World, at: Micros, region: RegionId, to: N
   const move = { at, part: 'leader', from: last.leader, to } as const;
   const operator = operatorOn(world.pd, region);
   if (operator !== null && transfersTo(operator, to))
-    return markMove(world, region, { ...move, by: moverOf(operator) });
+    return markMove(world, region, { ...move, by: initiatorOf(operator) });
   const isAsked = world.deeds.list.some(
     ({ at: givenAt, command }) =>
       command.type === 'admin' &&
@@ -52,11 +52,11 @@ export function markReplicaMove(world: World, at: Micros, operator: OperatorStat
   if (added === undefined) return;
   const from = storeNode(step.fromStore);
   const to = storeNode(added.toStore);
-  markMove(world, regionId, { at, part: 'replica', from, to, by: moverOf(operator) });
+  markMove(world, regionId, { at, part: 'replica', from, to, by: initiatorOf(operator) });
 }
 
 /** Adds a finished second to the moves that came shortly before it. */
-export function measureMoves(world: World, counts: Counts): void {
+export function measureMoves(world: World, counts: SecondCounts): void {
   const begin = counts.second * SECOND;
   const { moves } = world.timeline;
   const first = moves.findLastIndex(({ at }) => at <= begin - MEASURED_SECONDS * SECOND) + 1;
@@ -80,7 +80,7 @@ export function measureMoves(world: World, counts: Counts): void {
 function requestsOf(
   world: World,
   { region: { id }, part, to }: MoveMark,
-  { stores }: Counts,
+  { stores }: SecondCounts,
 ): number {
   const replicas = Object.values(stores).flatMap((store) => store.replicas[id] ?? []);
   if (part === 'leader') return replicas.reduce((sum, { served }) => sum + served, 0);

@@ -19,9 +19,9 @@ import {
   type WriteRow,
 } from '../state/mvcc.ts';
 import { foldCollected, foldUnlocked } from './fold-transactions.ts';
-import { rowOf } from './keyed-rows.ts';
+import { rowByKey } from './keyed-rows.ts';
 import { noteChange, noVersions, ownStored, ownVersions, storeRow } from './stored-rows.ts';
-import { own, type Own } from '../state/copy-on-write.ts';
+import { own, type Writable } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';
 
 /** A store reports the rows of an entry before it reports the entry as applied. */
@@ -51,11 +51,11 @@ export function foldRangeGone(
 }
 
 /** Restores rows that turned out to still be on disk. They replace whatever the store has since applied to their keys. */
-export function foldReturned(world: World, node: NodeId, rows: readonly KeyVersions[]): void {
+export function restoreRows(world: World, node: NodeId, rows: readonly KeyVersions[]): void {
   const stored = ownStored(world, node);
   for (const row of rows) storeRow(world, node, row);
   stored.changes = stored.changes.filter(
-    ({ at, before }) => !('lock' in before) || at <= (rowOf(rows, before.key)?.changedAt ?? at),
+    ({ at, before }) => !('lock' in before) || at <= (rowByKey(rows, before.key)?.changedAt ?? at),
   );
 }
 
@@ -64,8 +64,8 @@ export function foldVersions(world: World, at: Micros, node: NodeId, event: Regi
   if (event.type === 'mvcc/range-deleted') return foldRangeGone(world, at, node, event);
   if (!CHANGES.includes(event.type) || !('key' in event)) return;
   const { region, key } = event;
-  const found = rowOf(world.transactions.versions[node] ?? [], key);
-  const versions: Own<KeyVersions> = found === undefined ? noVersions(key) : { ...found };
+  const found = rowByKey(world.transactions.versions[node] ?? [], key);
+  const versions: Writable<KeyVersions> = found === undefined ? noVersions(key) : { ...found };
   versions.region = region;
   versions.changedAt = at;
   applyRow(world, node, region, versions);
@@ -131,7 +131,10 @@ const writeRowOf = (write: WriteRow): WriteRow => ({
 });
 
 /** Only garbage collection removes a Put or a Delete. A long value is noted with whichever of its two records goes first. */
-function noteCollected(versions: Own<KeyVersions>, isRemoved: (write: WriteRow) => boolean): void {
+function noteCollected(
+  versions: Writable<KeyVersions>,
+  isRemoved: (write: WriteRow) => boolean,
+): void {
   const write = versions.writes.find((each) => isVersion(each) && isRemoved(each));
   if (write === undefined) return;
   const { commitTs, startTs, writeType } = write;
@@ -152,7 +155,7 @@ const CHANGES: readonly string[] = [
 ];
 
 function putRow<Name extends 'writes' | 'values'>(
-  versions: Own<KeyVersions>,
+  versions: Writable<KeyVersions>,
   name: Name,
   row: KeyVersions[Name][number],
   tsOf: (row: KeyVersions[Name][number]) => number | 'max',
@@ -197,8 +200,8 @@ export function foldRemoved(
     []) {
     // A store that lost power may have persisted a split that it never reported.
     const bound = encodeKey(row.key);
-    const heir = others.find(({ described }) => described && regionHolds(described, bound));
-    if (heir !== undefined) storeRow(world, node, { ...row, region: heir.region });
+    const successor = others.find(({ described }) => described && regionHolds(described, bound));
+    if (successor !== undefined) storeRow(world, node, { ...row, region: successor.region });
     else noteChange(world, replica, index, storeRow(world, node, noVersions(row.key)));
   }
 }

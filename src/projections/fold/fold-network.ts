@@ -18,8 +18,8 @@ import {
 } from '../state/flights.ts';
 import { isHeartbeat, traitsOf } from '../topics/network/message-kind.ts';
 import { LOSSES_KEPT, type Flight } from '../state/messages.ts';
-import { own, ownNode, ownReplica, owns, type Own } from '../state/copy-on-write.ts';
-import { isAlive } from '../topics/cluster/questions.ts';
+import { own, ownNode, ownReplica, owns, type Writable } from '../state/copy-on-write.ts';
+import { isAlive } from '../topics/cluster/selectors.ts';
 import { linkKey, newLink, type World } from '../state/world.ts';
 import { foldPendingAnswer, foldPendingLoss } from './fold-pending.ts';
 import { foldTxnAnswer, foldTxnRequest } from './fold-transactions.ts';
@@ -27,10 +27,10 @@ import { logAnswer } from './fold-txn-log.ts';
 import { sameTiming, type Geography } from '../../sim/geography.ts';
 import { markStores } from './fold-timeline.ts';
 
-type NetworkEvent = Exclude<EventOfType<`network/${string}`>, Sent>;
-type Doubled = EventOfType<'network/duplicated'>;
-type Moved = EventOfType<'network/rescheduled'>;
-type Sent = EventOfType<'network/sent'>;
+type NetworkEvent = Exclude<EventOfType<`network/${string}`>, SentEvent>;
+type DuplicatedEvent = EventOfType<'network/duplicated'>;
+type RescheduledEvent = EventOfType<'network/rescheduled'>;
+type SentEvent = EventOfType<'network/sent'>;
 
 export function foldNetwork(world: World, at: Micros, _by: NodeId, event: NetworkEvent): void {
   switch (event.type) {
@@ -60,7 +60,7 @@ export function foldNetwork(world: World, at: Micros, _by: NodeId, event: Networ
   }
 }
 
-function linkOf(world: World, from: NodeId, to: NodeId): Own<LinkState> {
+function linkOf(world: World, from: NodeId, to: NodeId): Writable<LinkState> {
   const key = linkKey(from, to);
   const known = world.links[key];
   if (known !== undefined && owns(world, known)) return known;
@@ -69,20 +69,20 @@ function linkOf(world: World, from: NodeId, to: NodeId): Own<LinkState> {
   return own(world, links, key);
 }
 
-function retime(world: World, link: Own<LinkState>): void {
+function retime(world: World, link: Writable<LinkState>): void {
   const usual = newLink(world, link.from, link.to);
   if (!link.hasOwnTiming) Object.assign(link, { latency: usual.latency, jitter: usual.jitter });
-  const unfaithful = link.lossPerMillion + link.duplicatePerMillion + link.reorderPerMillion > 0;
-  link.changed = !sameTiming(link, usual) || unfaithful;
+  const isUnreliable = link.lossPerMillion + link.duplicatePerMillion + link.reorderPerMillion > 0;
+  link.changed = !sameTiming(link, usual) || isUnreliable;
 }
 
-export function foldGeography(world: Own<World>, geography: Geography): void {
+export function foldGeography(world: Writable<World>, geography: Geography): void {
   if (geography === world.geography) return;
   world.geography = geography;
   for (const { from, to } of Object.values(world.links)) retime(world, linkOf(world, from, to));
 }
 
-export function foldSend(world: World, at: Micros, id: RecordId, event: Sent): void {
+export function foldSend(world: World, at: Micros, id: RecordId, event: SentEvent): void {
   const { from, to, message, arrivesAt, lostAt } = event;
   const traits = traitsOf(message);
   const link = linkOf(world, from, to);
@@ -114,7 +114,12 @@ export function foldSend(world: World, at: Micros, id: RecordId, event: Sent): v
   });
 }
 
-function doomAtStart(world: World, at: Micros, link: LinkState, event: Sent): Flight['doomed'] {
+function doomAtStart(
+  world: World,
+  at: Micros,
+  link: LinkState,
+  event: SentEvent,
+): Flight['doomed'] {
   if (event.lostAt !== null) return { reason: link.cut ? 'cut' : 'chance', since: at };
   return isAlive(world, link.to) ? null : { reason: 'receiver-down', since: at };
 }
@@ -124,7 +129,7 @@ const COPIES_MAX = 4;
 
 const copyId = (sent: RecordId, n: number): string => `${idText(sent)}/${n}`;
 
-function duplicate(world: World, at: Micros, event: Doubled): void {
+function duplicate(world: World, at: Micros, event: DuplicatedEvent): void {
   const [original] = copiesOf(world, event.sent);
   if (original === undefined) return;
   let n = 2;
@@ -132,8 +137,16 @@ function duplicate(world: World, at: Micros, event: Doubled): void {
   const id = copyId(event.sent, n);
   const { arrivesAt } = event;
   const leg = { at, done: doneAt(original, at) };
-  const twinOf = idText(event.sent);
-  putFlight(world, { ...original, id, leg, twinOf, arrivesAt, lostAt: null, heldAt: null });
+  const originalId = idText(event.sent);
+  putFlight(world, {
+    ...original,
+    id,
+    leg,
+    twinOf: originalId,
+    arrivesAt,
+    lostAt: null,
+    heldAt: null,
+  });
 }
 
 /** The fraction of its path that a message has covered at `now`, in millionths. */
@@ -164,7 +177,7 @@ function hold(world: World, at: Micros, sent: RecordId): void {
   putFlight(world, { ...flight, leg, heldAt: at, arrivesAt: null });
 }
 
-function reschedule(world: World, at: Micros, event: Moved): void {
+function reschedule(world: World, at: Micros, event: RescheduledEvent): void {
   const flight = nextToMove(world, at, event.sent);
   if (flight === undefined) return;
   const before = flight.arrivesAt ?? flight.lostAt;
@@ -184,7 +197,7 @@ function reschedule(world: World, at: Micros, event: Moved): void {
 }
 
 /** Tracks the rules that hold messages as soon as they are sent. */
-export function foldHolds(world: Own<World>, command: Command): void {
+export function foldHolds(world: Writable<World>, command: Command): void {
   if (command.type === 'release' && command.message === null) world.holds = [];
   if (command.type !== 'hold-kind' && command.type !== 'release-kind') return;
   const { type, ...rule } = command;
@@ -193,7 +206,7 @@ export function foldHolds(world: Own<World>, command: Command): void {
 }
 
 /** Counts the link's messages in each whole second of virtual time. */
-function countRate(link: Own<LinkState>, at: Micros): void {
+function countRate(link: Writable<LinkState>, at: Micros): void {
   const second = Math.floor(at / 1_000_000);
   if (second !== link.rateSecond) {
     link.rateBefore = second === link.rateSecond + 1 ? link.rateNow : 0;
@@ -208,13 +221,13 @@ function deliver(world: World, at: Micros, sent: RecordId): void {
   if (flight === null) return;
   linkOf(world, flight.from, flight.to).delivered += 1;
   if (isHeartbeat(flight.kind)) own(world, world, 'heartbeats').arrived += 1;
-  if (world.nodes[flight.to]?.status !== 'paused') return hear(world, at, flight);
+  if (world.nodes[flight.to]?.status !== 'paused') return receive(world, at, flight);
   const node = ownNode(world, flight.to);
   if (node !== undefined) own(world, node, 'waiting').push(flight);
 }
 
 /** Folds the receiver's handling of a message. */
-export function hear(world: World, at: Micros, flight: Flight): void {
+export function receive(world: World, at: Micros, flight: Flight): void {
   const { message } = flight;
   foldPendingAnswer(world, at, flight);
   if (message.type === 'txn-response') return foldTxnAnswer(world, flight.to, message);
@@ -247,12 +260,12 @@ function lose(world: World, at: Micros, sent: RecordId, reason: LossReason): voi
 
 /** Removes and returns the copy of the message that is due first. */
 function takeFlight(world: World, at: Micros, sent: RecordId): Flight | null {
-  const sooner = (flight: Flight) => flight.arrivesAt ?? flight.lostAt ?? Infinity;
+  const dueAt = (flight: Flight) => flight.arrivesAt ?? flight.lostAt ?? Infinity;
   let first = flightSentBy(world, sent) ?? null;
   // No copy can be due before an original that is due now.
-  if (first === null || sooner(first) !== at)
+  if (first === null || dueAt(first) !== at)
     for (const flight of copiesOf(world, sent))
-      if (first === null || sooner(flight) < sooner(first)) first = flight;
+      if (first === null || dueAt(flight) < dueAt(first)) first = flight;
   if (first !== null) endFlight(world, first);
   return first;
 }

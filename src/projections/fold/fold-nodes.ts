@@ -6,7 +6,7 @@ import { nodesOfCluster, firstGeography } from '../../sim/simulation.ts';
 import { nodeRank, parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
 import { microsOf, settingsFrom } from '../../tikv/config.ts';
 import type { NodeState, NodeStatus } from '../state/cluster.ts';
-import { doomFlightsTo, hear, saveFlightsTo } from './fold-network.ts';
+import { doomFlightsTo, receive, saveFlightsTo } from './fold-network.ts';
 import { newLink } from '../state/world.ts';
 import { markStores, endCampaign, endLeadership, endWrite } from './fold-timeline.ts';
 import {
@@ -15,7 +15,7 @@ import {
   ownNode,
   ownReplica,
   ownReplicas,
-  type Own,
+  type Writable,
 } from '../state/copy-on-write.ts';
 import type { Replica } from '../state/raft.ts';
 import { linkKey, type World } from '../state/world.ts';
@@ -24,7 +24,7 @@ type Started = EventOfType<'world/started'>;
 type NodeEvent = Exclude<EventOfType<`node/${string}`>, { type: 'node/rule-asked' }>;
 type DiskEvent = EventOfType<`disk/${string}`>;
 
-export function foldStarted(world: Own<World>, at: Micros, event: Started): void {
+export function foldStarted(world: Writable<World>, at: Micros, event: Started): void {
   const { seed, cluster } = event;
   world.seed = seed;
   world.cluster = cluster;
@@ -76,7 +76,7 @@ function newNode(id: NodeId, at: Micros): NodeState {
   };
 }
 
-export function foldNode(world: Own<World>, at: Micros, _by: NodeId, event: NodeEvent): void {
+export function foldNode(world: Writable<World>, at: Micros, _by: NodeId, event: NodeEvent): void {
   if (event.type === 'node/joined') {
     addNode(world, event.node, at);
     const nodes = Object.entries(world.nodes);
@@ -96,7 +96,7 @@ export function foldNode(world: Own<World>, at: Micros, _by: NodeId, event: Node
       node.panic = null;
       changeStatus(world, node, 'up', at);
       saveFlightsTo(world, node.id);
-      for (const replica of ownReplicas(world, node.id)) awaken(replica, at);
+      for (const replica of ownReplicas(world, node.id)) resetOnBoot(replica, at);
       return;
     case 'node/killed':
       return powerOff(world, node, 'down', at);
@@ -119,7 +119,12 @@ export function foldNode(world: Own<World>, at: Micros, _by: NodeId, event: Node
   }
 }
 
-function changeStatus(world: World, node: Own<NodeState>, status: NodeStatus, at: Micros): void {
+function changeStatus(
+  world: World,
+  node: Writable<NodeState>,
+  status: NodeStatus,
+  at: Micros,
+): void {
   node.status = status;
   node.since = at;
   markStores(world, at);
@@ -129,7 +134,7 @@ function changeStatus(world: World, node: Own<NodeState>, status: NodeStatus, at
  * Marks a node as down or destroyed, and clears the state that it held only in memory: unfinished disk writes, waiting
  * messages and leadership. If the node is a client, its open operations are marked as abandoned.
  */
-function powerOff(world: World, node: Own<NodeState>, status: NodeStatus, at: Micros): void {
+function powerOff(world: World, node: Writable<NodeState>, status: NodeStatus, at: Micros): void {
   changeStatus(world, node, status, at);
   node.writes = [];
   node.hardStateWrite = null;
@@ -156,7 +161,7 @@ function powerOff(world: World, node: Own<NodeState>, status: NodeStatus, at: Mi
  * Resets a replica when its store boots. It becomes a follower with no known leader, and its term and vote revert to
  * the values on disk.
  */
-function awaken(replica: Own<Replica>, at: Micros): void {
+function resetOnBoot(replica: Writable<Replica>, at: Micros): void {
   if (replica.role !== 'follower') replica.since = at;
   const { term, vote } = replica.disk;
   Object.assign(replica, { role: 'follower', term, vote, leaderId: 0, leader: null, lease: null });
@@ -164,7 +169,7 @@ function awaken(replica: Own<Replica>, at: Micros): void {
   Object.assign(replica, { safeTs: 0, round: null });
 }
 
-function wipe(replica: Own<Replica>): void {
+function wipe(replica: Writable<Replica>): void {
   replica.disk = { term: 0, vote: 0, lastIndex: 0, lastTerm: 0 };
   replica.persistedIndex = 0;
 }
@@ -173,7 +178,7 @@ function wipe(replica: Own<Replica>): void {
  * Resumes a paused node and delivers the messages that waited for it. All ticks missed during the pause collapse into
  * one tick now, and later ticks are counted from this moment.
  */
-function resume(world: World, node: Own<NodeState>, at: Micros): void {
+function resume(world: World, node: Writable<NodeState>, at: Micros): void {
   const tick = microsOf(world.settings['raftstore.raft-base-tick-interval']);
   const lastTick = node.tickAt + Math.floor((node.since - node.tickAt) / tick) * tick;
   if (lastTick + tick <= at) {
@@ -187,7 +192,7 @@ function resume(world: World, node: Own<NodeState>, at: Micros): void {
   changeStatus(world, node, 'up', at);
   const { waiting } = node;
   node.waiting = [];
-  for (const flight of waiting) hear(world, at, flight);
+  for (const flight of waiting) receive(world, at, flight);
 }
 
 export function foldDisk(world: World, at: Micros, id: NodeId, event: DiskEvent): void {
@@ -211,7 +216,7 @@ export function foldDisk(world: World, at: Micros, id: NodeId, event: DiskEvent)
 }
 
 /** Marks the terms and votes in all writes up to `write` as durable. */
-function settleHardState(replica: Own<Replica> | undefined, write: number): void {
+function settleHardState(replica: Writable<Replica> | undefined, write: number): void {
   const done = replica?.hardStates.findLast((each) => each.write <= write);
   if (replica === undefined || done === undefined) return;
   replica.disk = withFields(replica.disk, { term: done.term, vote: done.vote });

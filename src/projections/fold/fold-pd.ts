@@ -10,7 +10,7 @@ import { foldRecoveryStage, forgetRecovery } from './fold-recovery.ts';
 import { dropMergeOrders } from './fold-merge.ts';
 import { markReplicaMove } from './fold-moves.ts';
 import { foldPdRefusal } from './undo.ts';
-import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
+import { own, ownEntry, type Writable } from '../state/copy-on-write.ts';
 import { ENDED_OPERATORS_KEPT, operatorOn, type PdState } from '../state/pd.ts';
 import type { World } from '../state/world.ts';
 
@@ -79,7 +79,7 @@ export function foldPd(world: World, at: Micros, event: PdEvent): void {
   }
 }
 
-function foldOperator(world: World, pd: Own<PdState>, at: Micros, event: PdEvent): void {
+function foldOperator(world: World, pd: Writable<PdState>, at: Micros, event: PdEvent): void {
   if (event.type === 'pd/operator-created') {
     const { operator: plan } = event;
     own(world, pd, 'operators')[plan.id] = {
@@ -142,14 +142,14 @@ export function foldLateRefusal(
   if (isOrdered) foldOrder(world, store, { region, refused: reason });
 }
 
-function noteConfig(world: World, pd: Own<PdState>): void {
+function noteConfig(world: World, pd: Writable<PdState>): void {
   const { maxReplicas, locationLabels, isolationLevel, rules, pinned, limits } = pd;
   const before = { maxReplicas, locationLabels, isolationLevel, rules, pinned, limits };
   own(world, pd, 'unsynced').push({ write: null, durableAt: null, before });
 }
 
 /** PD persists a store's labels and membership, but not its liveness. */
-function noteStore(world: World, pd: Own<PdState>, store: StoreInfo): void {
+function noteStore(world: World, pd: Writable<PdState>, store: StoreInfo): void {
   const before = pd.stores[store.id];
   const stored = ({ state, labels }: StoreInfo) => [
     state === 'Offline',

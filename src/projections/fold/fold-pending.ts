@@ -7,18 +7,23 @@ import { microsOf } from '../../tikv/config.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { PlainTxnError } from '../../tikv/txn/error.ts';
 import { WAIT_FOR_LOCK_TIMEOUT } from '../../tikv/txn/lock-wait-timeout.ts';
-import type { LockInWay, Pending, PendingCall } from '../state/clients.ts';
-import { ownClient, type Own } from '../state/copy-on-write.ts';
+import type { BlockingLock, PendingWork, PendingCall } from '../state/clients.ts';
+import { ownClient, type Writable } from '../state/copy-on-write.ts';
 import type { Flight } from '../state/messages.ts';
 import type { World } from '../state/world.ts';
 import { asksFor, pendingOf } from '../topics/clients/pending.ts';
-import { isAlive } from '../topics/cluster/questions.ts';
+import { isAlive } from '../topics/cluster/selectors.ts';
 import { errorsIn } from '../topics/programs/wire.ts';
 import { txnOf } from '../topics/transactions/transaction.ts';
 import { routedAt } from './fold-clients.ts';
 
 /** Applies the change, and drops everything that has expired or ended. */
-function update(world: Own<World>, at: Micros, node: NodeId, change: Partial<Pending>): void {
+function update(
+  world: Writable<World>,
+  at: Micros,
+  node: NodeId,
+  change: Partial<PendingWork>,
+): void {
   const client = ownClient(world, node);
   if (client === undefined) return;
   const { calls, backoffs, locks, active } = { ...pendingOf(world, node), ...change };
@@ -60,11 +65,11 @@ export function foldPendingCall(
 
 /** An answer replaces what its operation knew about the locks on the keys that it asked for. */
 function locksAfter(
-  known: readonly LockInWay[],
+  known: readonly BlockingLock[],
   by: PendingCall,
   errors: readonly PlainTxnError[],
-): LockInWay[] {
-  const met = errors.flatMap((error): LockInWay[] => {
+): BlockingLock[] {
+  const encountered = errors.flatMap((error): BlockingLock[] => {
     if (error.kind !== 'KeyIsLocked') return [];
     const { key } = error;
     const lockTs = Number(error.lockVersion);
@@ -73,7 +78,7 @@ function locksAfter(
     );
     return [{ key, lockTs, found: null, queuedAt: null, ...before, by }];
   });
-  return [...known.filter((lock) => !asksFor(by, lock)), ...met];
+  return [...known.filter((lock) => !asksFor(by, lock)), ...encountered];
 }
 
 export function foldPendingAnswer(world: World, at: Micros, { to, message }: Flight): void {
@@ -114,7 +119,7 @@ export function foldLockQueued(
       request.keys.some((each) => each.key === key),
   );
   if (by === undefined) return;
-  const queued: LockInWay = { key, lockTs: Number(lockTs), by, found: 'alive', queuedAt: at };
+  const queued: BlockingLock = { key, lockTs: Number(lockTs), by, found: 'alive', queuedAt: at };
   update(world, at, client, { locks: [...locksAfter(locks, by, []), queued] });
 }
 
@@ -125,7 +130,7 @@ export function foldPending(world: World, at: Micros, node: NodeId, event: Step)
   const active = { op: event.op, at };
   if (event.type === 'client/txn-cleaning') return update(world, at, node, { active });
   if (event.type === 'client/backed-off') return backOff(world, at, node, event);
-  const locks = pendingOf(world, node).locks.flatMap((lock): LockInWay[] => {
+  const locks = pendingOf(world, node).locks.flatMap((lock): BlockingLock[] => {
     if (lock.by.op !== event.op || lock.key !== event.key) return [lock];
     return event.status === 'alive' ? [{ ...lock, found: 'alive' }] : [];
   });

@@ -11,16 +11,16 @@ import type { TxnStatus } from '../../tikv/txn/response.ts';
 import {
   endedBy,
   exchangeOf,
-  fateOf,
+  requestStatusOf,
   keyErrorsIn,
-  keysAsked,
-  startTsAsked,
+  requestKeys,
+  requestStartTs,
   txnAnswerIn,
-  writesAsked,
+  requestWrites,
 } from '../topics/programs/wire.ts';
-import { own, type Own } from '../state/copy-on-write.ts';
-import type { Transaction } from '../state/mvcc.ts';
-import type { Exchange, ProgramState } from '../state/program.ts';
+import { own, type Writable } from '../state/copy-on-write.ts';
+import type { TrackedTxn } from '../state/mvcc.ts';
+import type { ProgramRpc, ProgramState } from '../state/program.ts';
 import type { Pair } from '../state/txn-log.ts';
 import type { World } from '../state/world.ts';
 import { txnOf } from '../topics/transactions/transaction.ts';
@@ -30,14 +30,14 @@ import { log } from './fold-txn-log.ts';
 /** The views show this many of a transaction's writes. */
 const BUFFER_KEPT = 64;
 
-const ownProgram = (world: World): Own<ProgramState> =>
+const ownProgram = (world: World): Writable<ProgramState> =>
   own(world, world as World & { program: ProgramState }, 'program');
 
 /** A pessimistic transaction may release its locks and then continue, so a rollback is not final. */
-const isDecided = ({ phase }: Transaction): boolean => phase === 'committed' || phase === 'failed';
+const isDecided = ({ phase }: TrackedTxn): boolean => phase === 'committed' || phase === 'failed';
 
 export function foldProgram(
-  world: Own<World>,
+  world: Writable<World>,
   at: Micros,
   node: NodeId,
   event: OutsideEvent,
@@ -48,17 +48,17 @@ export function foldProgram(
     const program = Object.assign(ownProgram(world), { client: node, newest });
     own(world, program, 'open').push(newest);
     begin(world, at, node, newest);
-    for (const step of stepsAsked(world, newest)) report(world, at, node, step);
+    for (const step of eventsOnSend(world, newest)) report(world, at, node, step);
     return;
   }
   const place = world.program?.open.findIndex(({ op }) => op === event.op) ?? -1;
   if (place < 0) return;
   const program = ownProgram(world);
-  const [asked] = own(world, program, 'open').splice(place, 1);
-  if (asked === undefined) return;
-  const ended = endedBy(asked, event, at);
+  const [sent] = own(world, program, 'open').splice(place, 1);
+  if (sent === undefined) return;
+  const ended = endedBy(sent, event, at);
   if (program.newest.op === ended.op) program.newest = ended;
-  for (const step of stepsAnswered(world, ended)) report(world, at, node, step);
+  for (const step of eventsOnAnswer(world, ended)) report(world, at, node, step);
   logRead(world, node, ended);
 }
 
@@ -67,12 +67,12 @@ function report(world: World, at: Micros, node: NodeId, event: ClientEvent): voi
   foldTransactions(world, at, node, event);
 }
 
-function logRead(world: World, node: NodeId, exchange: Exchange): void {
-  const startTs = startTsAsked(exchange.message);
+function logRead(world: World, node: NodeId, exchange: ProgramRpc): void {
+  const startTs = requestStartTs(exchange.message);
   const answer = txnAnswerIn(exchange);
   let values: Pair[] = [];
   if (answer?.type === 'get')
-    values = keysAsked(exchange.message).map((key) => [key, answer.value]);
+    values = requestKeys(exchange.message).map((key) => [key, answer.value]);
   else if (answer?.type === 'batch-get' || answer?.type === 'scan')
     values = answer.pairs
       .slice(0, BUFFER_KEPT)
@@ -89,7 +89,7 @@ export function foldProgramCut(world: World, at: Micros, node: NodeId): void {
     program.newest = { ...program.newest, endedAt: at, silence: 'abandoned' };
 }
 
-function begin(world: World, at: Micros, node: NodeId, { op, message }: Exchange): void {
+function begin(world: World, at: Micros, node: NodeId, { op, message }: ProgramRpc): void {
   if (message.type !== 'txn-request') return;
   const { request } = message;
   if (request.type !== 'prewrite' && request.type !== 'acquire-pessimistic-lock') return;
@@ -102,31 +102,31 @@ function begin(world: World, at: Micros, node: NodeId, { op, message }: Exchange
 }
 
 /** The events that Loom's own client would have reported when sending this request. */
-function stepsAsked(world: World, { op, message }: Exchange): ClientEvent[] {
+function eventsOnSend(world: World, { op, message }: ProgramRpc): ClientEvent[] {
   if (message.type !== 'txn-request' || isReadOnly(message.request)) return [];
-  const txn = txnOf(world, startTsAsked(message) ?? -1);
+  const txn = txnOf(world, requestStartTs(message) ?? -1);
   if (txn === null || isDecided(txn)) return [];
   const { request } = message;
-  const told = { op, startTs: txn.startTs, keys: keysAsked(message) };
+  const base = { op, startTs: txn.startTs, keys: requestKeys(message) };
   switch (request.type) {
     case 'acquire-pessimistic-lock': {
       const { primary, forUpdateTs } = request;
-      return [{ type: 'client/txn-locking', ...told, primary, forUpdateTs }];
+      return [{ type: 'client/txn-locking', ...base, primary, forUpdateTs }];
     }
     case 'prewrite': {
       const path = request.tryOnePc ? '1pc' : request.useAsyncCommit ? 'async' : '2pc';
-      const writes = writesAsked(message).slice(0, Math.max(0, BUFFER_KEPT - txn.buffer.length));
+      const writes = requestWrites(message).slice(0, Math.max(0, BUFFER_KEPT - txn.buffer.length));
       return [
         ...writes.map(
-          ([key, value]) => ({ type: 'client/txn-buffered', ...told, key, value }) as const,
+          ([key, value]) => ({ type: 'client/txn-buffered', ...base, key, value }) as const,
         ),
-        { type: 'client/txn-prewriting', ...told, primary: request.primary, path },
+        { type: 'client/txn-prewriting', ...base, primary: request.primary, path },
       ];
     }
     case 'commit': {
       const { primary } = txn;
       if (primary === null || !request.keys.includes(primary)) return [];
-      return [{ type: 'client/txn-committing', ...told, primary, commitTs: request.commitTs }];
+      return [{ type: 'client/txn-committing', ...base, primary, commitTs: request.commitTs }];
     }
     default:
       return [];
@@ -144,9 +144,9 @@ const SETTLED = {
 } as const satisfies Record<TxnStatus, string>;
 
 /** The events that Loom's own client would have reported on receiving this answer. */
-function stepsAnswered(world: World, exchange: Exchange): ClientEvent[] {
+function eventsOnAnswer(world: World, exchange: ProgramRpc): ClientEvent[] {
   const { op, message } = exchange;
-  const startTs = startTsAsked(message);
+  const startTs = requestStartTs(message);
   const answer = txnAnswerIn(exchange);
   if (startTs === null || answer === null) return [];
   const steps = keyErrorsIn(exchange).flatMap((error): ClientEvent[] => {
@@ -174,7 +174,7 @@ function stepsAnswered(world: World, exchange: Exchange): ClientEvent[] {
 type End = Pick<EventOfType<'client/txn-ended'>, 'status' | 'commitTs'>;
 
 /** Another client's status check on the primary also ends a transaction whose program has died. */
-function endOf(exchange: Exchange): End | null {
+function endOf(exchange: ProgramRpc): End | null {
   const answer = txnAnswerIn(exchange);
   const committed = (ts: number | 'max'): End => ({ status: 'committed', commitTs: Number(ts) });
   const rolledBack: End = { status: 'rolled-back', commitTs: null };
@@ -191,7 +191,9 @@ function endOf(exchange: Exchange): End | null {
       return SETTLED[answer.status] === 'rolled-back' ? rolledBack : null;
     case 'refused': {
       const decides = answer.request === 'prewrite' || answer.request === 'commit';
-      return decides && fateOf(exchange) === 'error' ? { status: 'failed', commitTs: null } : null;
+      return decides && requestStatusOf(exchange) === 'error'
+        ? { status: 'failed', commitTs: null }
+        : null;
     }
     default:
       return null;

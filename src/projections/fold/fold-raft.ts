@@ -2,7 +2,7 @@
 // each peer.
 
 import { mapped } from '../../base/lists.ts';
-import { inOrder } from '../../base/sorted.ts';
+import { ensureSorted } from '../../base/sorted.ts';
 import type { EventOfType } from '../../sim/record.ts';
 import { storeNode, type Micros, type NodeId } from '../../tikv/ids.ts';
 import { microsOf } from '../../tikv/config.ts';
@@ -13,13 +13,13 @@ import type { Peer, Region } from '../../tikv/raftstore/region.ts';
 import { storeOfPeer } from '../topics/cluster/region.ts';
 import { foldRegionData } from './fold-data.ts';
 import { foldApplied, foldRestarted } from './fold-stored.ts';
-import { emptyLog, takeEntries, truncateLog } from '../state/log-window.ts';
+import { emptyLog, appendEntries, truncateLog } from '../state/log-window.ts';
 import {
   beginLeadership,
   endCampaign,
   endLeadership,
   markCampaign,
-  termSpan,
+  updateTermSpan,
 } from './fold-timeline.ts';
 import { markLeaderMove } from './fold-moves.ts';
 import {
@@ -33,7 +33,7 @@ import {
 } from './fold-region.ts';
 import { majoritiesOf, membersFrom, membersOf, votersIn } from '../state/membership.ts';
 import { isMergedAway } from './fold-merge.ts';
-import { own, ownNode, ownReplica, type Own } from '../state/copy-on-write.ts';
+import { own, ownNode, ownReplica, type Writable } from '../state/copy-on-write.ts';
 import type { Campaign, LogWindow, Replica, Role, VoteAnswer } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
 import { foldEntries } from './fold-entries.ts';
@@ -80,7 +80,7 @@ export function foldRaftstore(
       replica.sleep = { asleep: true, since: at };
       return;
     case 'raftstore/woken':
-      goOnWithTimer(world, at, replica);
+      resumeTimer(world, at, replica);
       replica.sleep = { asleep: false, since: at };
       return;
     default:
@@ -91,8 +91,8 @@ export function foldRaftstore(
 function startPeer(world: World, at: Micros, store: NodeId, event: PeerStarted): void {
   const { region, peer, term, vote, commit, applied, lastIndex } = event;
   rememberRegion(world, region, applied);
-  const log: Own<LogWindow> = emptyLog(event.firstIndex);
-  takeEntries(world, log, event.log);
+  const log: Writable<LogWindow> = emptyLog(event.firstIndex);
+  appendEntries(world, log, event.log);
   log.lastIndex = lastIndex;
   const lastTerm = event.log.at(-1)?.term ?? term;
   const old = world.replicas[store]?.[region.id];
@@ -114,7 +114,7 @@ function startPeer(world: World, at: Micros, store: NodeId, event: PeerStarted):
     ...(old?.installing && inMemory(old, event)),
   });
   foldRestarted(world, store, event, old);
-  termSpan(world, { region: region.id, term, at });
+  updateTermSpan(world, { region: region.id, term, at });
 }
 
 /** After its first snapshot, a peer reports its on-disk state. Its in-memory Raft state may be newer, so keep that. */
@@ -192,10 +192,10 @@ export function foldRaft(world: World, at: Micros, store: NodeId, event: RaftEve
 /** A placeholder, because an entry's content arrives in a later record. */
 const EMPTY = { type: 'empty' } as const;
 
-function foldLog(world: World, replica: Own<Replica>, at: Micros, event: RaftEvent): void {
+function foldLog(world: World, replica: Writable<Replica>, at: Micros, event: RaftEvent): void {
   switch (event.type) {
     case 'raft/appended':
-      return takeEntries(
+      return appendEntries(
         world,
         own(world, replica, 'log'),
         mapped(event.entries, ({ index, term, digest }) => ({
@@ -228,16 +228,16 @@ function foldLog(world: World, replica: Own<Replica>, at: Micros, event: RaftEve
 }
 
 /** A new term clears the previous term's vote and leader. */
-function changeTerm(world: World, replica: Own<Replica>, term: number, at: Micros): void {
+function changeTerm(world: World, replica: Writable<Replica>, term: number, at: Micros): void {
   if (term === replica.term) return;
   if (replica.role === 'leader') endLeadership(world, replica, at);
   replica.term = term;
   replica.vote = 0;
   replica.votedFor = null;
-  termSpan(world, { region: replica.region, term, at });
+  updateTermSpan(world, { region: replica.region, term, at });
 }
 
-function changeRole(world: World, replica: Own<Replica>, role: Role, at: Micros): void {
+function changeRole(world: World, replica: Writable<Replica>, role: Role, at: Micros): void {
   if (replica.role === 'leader' && role !== 'leader') endLeadership(world, replica, at);
   if (replica.campaign !== null) endCampaign(world, replica, wonBy(replica.campaign, role));
   if (replica.role !== role) replica.since = at;
@@ -246,7 +246,7 @@ function changeRole(world: World, replica: Own<Replica>, role: Role, at: Micros)
   replica.campaign = null;
   replica.leaderId = 0;
   replica.leader = null;
-  aimTimer(world, replica);
+  updateDeadline(world, replica);
 }
 
 const wonBy = (before: Campaign, role: Role): boolean =>
@@ -255,7 +255,7 @@ const wonBy = (before: Campaign, role: Role): boolean =>
 function campaign(
   world: World,
   at: Micros,
-  replica: Own<Replica>,
+  replica: Writable<Replica>,
   event: EventOfType<'raft/became-pre-candidate' | 'raft/became-candidate'>,
 ): void {
   const pre = event.type === 'raft/became-pre-candidate';
@@ -284,14 +284,14 @@ function campaign(
 function votersOf(world: World, replica: Replica): Peer[] {
   const known = (replica.described ?? world.regions[replica.region]?.region)?.peers ?? [];
   const voters = votersIn(replica.members);
-  return inOrder(
+  return ensureSorted(
     known.filter(({ id }) => voters.includes(id)),
     (a, b) => a.storeId - b.storeId,
   );
 }
 
 function countVote(
-  replica: Own<Replica>,
+  replica: Writable<Replica>,
   { from, granted }: EventOfType<'raft/vote-received'>,
 ): void {
   if (replica.campaign === null) return;
@@ -306,7 +306,7 @@ function countVote(
 function setTimer(
   world: World,
   at: Micros,
-  replica: Own<Replica>,
+  replica: Writable<Replica>,
   event: EventOfType<'raft/timeout-set'>,
 ): void {
   const { randomizedElectionTimeout: ticks, electionElapsed: elapsed } = event;
@@ -314,7 +314,7 @@ function setTimer(
   const before = replica.timer?.setAt ?? replica.since;
   const ended = replica.timer?.endsAt ?? at;
   const timer = { setAt: at, before, ended, ticks, elapsed, tickMicros, endsAt: at };
-  timer.endsAt = endOf(world, replica, timer);
+  timer.endsAt = deadlineOf(world, replica, timer);
   replica.timer = timer;
 }
 
@@ -324,13 +324,13 @@ function lastTickAt(world: World, { store }: Replica, at: Micros, tickMicros: Mi
   return phase + Math.floor((at - phase) / tickMicros) * tickMicros;
 }
 
-function aimTimer(world: World, replica: Own<Replica>): void {
+function updateDeadline(world: World, replica: Writable<Replica>): void {
   const { timer } = replica;
-  if (timer !== null) replica.timer = { ...timer, endsAt: endOf(world, replica, timer) };
+  if (timer !== null) replica.timer = { ...timer, endsAt: deadlineOf(world, replica, timer) };
 }
 
 /** The time at which the timer expires, which depends on whether the replica is the leader. */
-function endOf(world: World, replica: Replica, timer: NonNullable<Replica['timer']>): Micros {
+function deadlineOf(world: World, replica: Replica, timer: NonNullable<Replica['timer']>): Micros {
   const { role } = replica;
   const { setAt, tickMicros, elapsed } = timer;
   const ticks =
@@ -340,19 +340,19 @@ function endOf(world: World, replica: Replica, timer: NonNullable<Replica['timer
 }
 
 /** No ticks count during hibernation, so the timer resumes where it stopped. */
-function goOnWithTimer(world: World, at: Micros, replica: Own<Replica>): void {
+function resumeTimer(world: World, at: Micros, replica: Writable<Replica>): void {
   const { timer, sleep } = replica;
   if (timer === null || !sleep.asleep) return;
   const { setAt, tickMicros } = timer;
   const tickAt = (when: Micros) => lastTickAt(world, replica, when, tickMicros);
   const counted = (tickAt(Math.max(setAt, sleep.since)) - tickAt(setAt)) / tickMicros;
   replica.timer = { ...timer, elapsed: timer.elapsed + counted, setAt: at };
-  aimTimer(world, replica);
+  updateDeadline(world, replica);
 }
 
 function changeProgress(
   world: World,
-  replica: Own<Replica>,
+  replica: Writable<Replica>,
   event: EventOfType<'raft/progress-changed'>,
 ): void {
   const store = storeOfPeer(world.regions[replica.region]?.region, event.peer);

@@ -5,7 +5,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import { storeNode } from '../../tikv/ids.ts';
-import type { Fallback, Operation, ReadCall } from '../state/clients.ts';
+import type { ReadFallback, Operation, ReadCall } from '../state/clients.ts';
 import type { World } from '../state/world.ts';
 import { hasOlderEpoch } from '../topics/cluster/replica-state.ts';
 
@@ -54,7 +54,7 @@ const isOutdated = ({ error, version }: ReadCall): boolean =>
   error?.type === 'EpochNotMatch' && !hasOlderEpoch(error, version);
 
 /** Returns null if this call went to the requested store and used the requested read path. */
-function fallbackOf(world: World, operation: Operation, used: ReadCall): Fallback | null {
+function fallbackOf(world: World, operation: Operation, used: ReadCall): ReadFallback | null {
   const { request, reads = [] } = operation;
   const read = 'read' in request ? request.read : undefined;
   const { store, region, path } = used;
@@ -68,7 +68,7 @@ function fallbackOf(world: World, operation: Operation, used: ReadCall): Fallbac
   const asked = read.store === null ? (calls[0] ?? used).store : storeNode(read.store);
   if (asked === store && (path === read.type || read.type === 'replica')) return null;
   const there = calls.find((each) => each.store === asked);
-  const because = (why: Fallback['why']): Fallback => ({
+  const because = (why: ReadFallback['why']): ReadFallback => ({
     store,
     region,
     asked,

@@ -14,7 +14,7 @@ import {
   regionsOverlap,
   type Region,
 } from '../../tikv/raftstore/region.ts';
-import { own, ownReplica, type Own } from '../state/copy-on-write.ts';
+import { own, ownReplica, type Writable } from '../state/copy-on-write.ts';
 import {
   isRecovering,
   lacksWithin,
@@ -85,7 +85,7 @@ export function foldOutdated(world: World, store: NodeId, region: RegionId): voi
 
 type LossEvent = Extract<RecoveryEvent, { described: Region }>;
 
-export function foldLoss(world: Own<World>, store: NodeId, event: LossEvent): void {
+export function foldLoss(world: Writable<World>, store: NodeId, event: LossEvent): void {
   const { described: region } = event;
   const known = world.regions[region.id];
   if (event.type === 'raftstore/members-edited') {
@@ -101,7 +101,7 @@ export function foldLoss(world: Own<World>, store: NodeId, event: LossEvent): vo
     .filter((other) => other.id !== region.id && other.peers.length > 0 && covers(region, other));
   const isMerging = event.type === 'raftstore/leader-forced' && sources.length > 0;
   for (const part of isMerging ? unclaimedParts(world, region, sources) : [region])
-    takeBack(world, part, { store, event, sources });
+    revertToSurvivor(world, part, { store, event, sources });
 }
 
 /**
@@ -121,7 +121,7 @@ function unclaimedParts(world: World, target: Region, sources: readonly Region[]
 }
 
 /** Reverts the keys of `region` to the survivor's data, and records the entries that are lost as a result. */
-function takeBack(
+function revertToSurvivor(
   world: World,
   region: Region,
   { store, event, sources }: { store: NodeId; event: LossEvent; sources: readonly Region[] },
@@ -135,7 +135,7 @@ function takeBack(
     sources.some((each) => regionsOverlap(each, of) && of.epoch.version <= each.epoch.version);
   const isLost = (entry: AppliedEntry) => lacksWithin(region, survivor, entry) && !isCarried(entry);
   const lost = world.recovery.applied.filter(isLost);
-  const isWhole = !Object.values(world.recovery.dropped).some((place) =>
+  const isComplete = !Object.values(world.recovery.dropped).some((place) =>
     lacksWithin(region, survivor, place),
   );
   // After a lost merge and split, the Region with this id may hold none of the survivor's keys.
@@ -172,7 +172,7 @@ function takeBack(
     data: [...(survivor === null ? [] : data)]
       .flatMap(([key, value]) => (value === null ? [] : [[key, value] as const]))
       .toSorted(([a], [b]) => (a < b ? -1 : 1)),
-    whole: survivor === null || (isWhole && parts.every(({ whole }) => whole)),
+    whole: survivor === null || (isComplete && parts.every(({ whole }) => whole)),
   };
   const recovery = own(world, world, 'recovery');
   recovery.unplaced = unplaced;

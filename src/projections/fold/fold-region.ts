@@ -5,12 +5,12 @@ import { isSplitByLoad } from '../state/cluster.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
-import { newestTerm } from '../topics/cluster/questions.ts';
+import { newestTerm } from '../topics/cluster/selectors.ts';
 import { splitData } from './fold-data.ts';
 import { markSplit } from './fold-timeline.ts';
 import { compactLog, emptyLog } from '../state/log-window.ts';
 import { membersOf, noMembers } from '../state/membership.ts';
-import { own, type Own } from '../state/copy-on-write.ts';
+import { own, type Writable } from '../state/copy-on-write.ts';
 import type { Replica } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
 
@@ -84,7 +84,7 @@ export function forgetReplicas(world: World, store: NodeId, known: readonly Regi
 export function foldReplica(
   world: World,
   at: Micros,
-  replica: Own<Replica>,
+  replica: Writable<Replica>,
   event: RaftstoreEvent,
 ): void {
   switch (event.type) {
@@ -153,7 +153,7 @@ export function foldReplica(
 
 function install(
   world: World,
-  replica: Own<Replica>,
+  replica: Writable<Replica>,
   { index, term, to }: Extract<RaftstoreEvent, { type: 'raftstore/snapshot-installed' }>,
 ): void {
   replica.installing = null;

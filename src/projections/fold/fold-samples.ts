@@ -32,7 +32,7 @@ export function foldConverted(world: World, client: NodeId): void {
 }
 
 /** A raw write to a converted key creates a duplicate, which the picture must not hide. */
-export function foldTwins(world: World, request: ClientRequest): void {
+export function foldRawDuplicates(world: World, request: ClientRequest): void {
   const { converted } = world.samples;
   if (converted.length === 0) return;
   const left = converted.filter((key) => !writesRaw(request, key));

@@ -6,17 +6,23 @@ import { RAFT_INIT_LOG_INDEX } from '../../tikv/raftstore/bootstrap.ts';
 import { boundsOf } from '../../tikv/raftstore/key-space.ts';
 import { covers } from '../../tikv/raftstore/merge.ts';
 import { regionHolds, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
-import { own, type Own } from '../state/copy-on-write.ts';
+import { own, type Writable } from '../state/copy-on-write.ts';
 import { entryAt } from '../state/log-window.ts';
 import type { Replica } from '../state/raft.ts';
 import { writesIn } from '../state/recovery.ts';
-import { boundOfRow, rawRowsIn, TXN_KEYS, type Row, type SnapshotRows } from '../state/stored.ts';
+import {
+  boundOfRow,
+  rawRowsIn,
+  TXN_KEYS,
+  type StoredRow,
+  type SnapshotRows,
+} from '../state/stored.ts';
 import type { World } from '../state/world.ts';
 import { addGap, changeRow, noValue, noVersions, ownStored, storeRow } from './stored-rows.ts';
 
 const SNAPSHOTS_PER_PEER = 8;
 /** A snapshot that no member needs is kept this long, because a peer that has left may still install it. */
-const SNAPSHOT_LASTS: Micros = 60_000_000;
+const SNAPSHOT_TTL: Micros = 60_000_000;
 
 export function foldApplied(
   world: World,
@@ -46,17 +52,17 @@ export function foldApplied(
       changeRow(world, replica, index, { key, value, changedAt: world.at });
 }
 
-const rowsOf = (world: World, store: NodeId, region: Region): Row[] => [
+const rowsOf = (world: World, store: NodeId, region: Region): StoredRow[] => [
   ...rawRowsIn(ownStored(world, store).raw, region),
   ...(world.transactions.versions[store] ?? []).filter((row) =>
     regionHolds(region, boundOfRow(row)),
   ),
 ];
 
-const without = (row: Row): Row => ('lock' in row ? noVersions : noValue)(row.key);
+const emptyRow = (row: StoredRow): StoredRow => ('lock' in row ? noVersions : noValue)(row.key);
 
 export function foldGenerated(
-  world: Own<World>,
+  world: Writable<World>,
   store: NodeId,
   { region, to, index }: EventOfType<'raftstore/snapshot-generated'>,
 ): void {
@@ -69,7 +75,7 @@ export function foldGenerated(
   const kept = snapshots.filter(
     (each) =>
       each !== spare &&
-      (each.at > at - SNAPSHOT_LASTS ||
+      (each.at > at - SNAPSHOT_TTL ||
         regions[each.region]?.region.peers.some(
           ({ storeId }) => (replicas[storeNode(storeId)]?.[each.region]?.applied ?? 0) < each.index,
         )),
@@ -92,12 +98,12 @@ function install(world: World, replica: Replica, region: Region): void {
   stored.gaps = stored.gaps.filter((gap) => !covers(region, gap));
   delete own(world, stored, 'forgotten')[region.id];
   for (const gap of gaps) if (regionsOverlap(gap, region)) addGap(world, store, gap);
-  for (const row of [...rowsOf(world, store, region).map(without), ...rows])
+  for (const row of [...rowsOf(world, store, region).map(emptyRow), ...rows])
     changeRow(world, replica, applied, row);
 }
 
 /** Call this after the event has been folded into the replica. */
-export function foldInstalled(world: Own<World>, store: NodeId, region: Region): void {
+export function foldInstalled(world: Writable<World>, store: NodeId, region: Region): void {
   const replica = world.replicas[store]?.[region.id];
   if (replica === undefined) return;
   install(world, replica, region);
@@ -136,7 +142,7 @@ export function foldRecovered(
   { type, described }: EventOfType<'raftstore/region-recreated' | 'raftstore/region-salvaged'>,
 ): void {
   const known = world.regions[described.id];
-  for (const row of rowsOf(world, store, described)) storeRow(world, store, without(row));
+  for (const row of rowsOf(world, store, described)) storeRow(world, store, emptyRow(row));
   if (type === 'raftstore/region-recreated') return;
   if (!known?.whole || regionsOverlap(described, TXN_KEYS)) addGap(world, store, described);
   for (const [key, value] of known?.whole ? known.data : [])

@@ -3,7 +3,7 @@
 import type { EventOfType } from '../../sim/record.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
-import { own, type Own } from '../state/copy-on-write.ts';
+import { own, type Writable } from '../state/copy-on-write.ts';
 import type { NodeStatus } from '../state/cluster.ts';
 import type { Replica } from '../state/raft.ts';
 import { mapped } from '../topics/cluster/region-map.ts';
@@ -17,18 +17,18 @@ import {
 } from '../state/timeline.ts';
 import type { World } from '../state/world.ts';
 import { isSetup, type Mark } from '../../sim/mark.ts';
-import { storesOf } from '../topics/cluster/questions.ts';
+import { storesOf } from '../topics/cluster/selectors.ts';
 import { canTalk } from '../topics/cluster/reach.ts';
 import { statusInCluster } from '../topics/cluster/store-status.ts';
 
 type SplitEvent = EventOfType<'raftstore/region-split'>;
 type Marks = Exclude<keyof Timeline, 'terms' | 'stores'>;
 
-const marksOf = <Name extends Marks>(world: World, name: Name): Own<Timeline[Name]> =>
+const marksOf = <Name extends Marks>(world: World, name: Name): Writable<Timeline[Name]> =>
   own(world, own(world, world, 'timeline'), name);
 
 /** Applies `change` to a term's span, creating the span if no replica has reached that term before. */
-export function termSpan(
+export function updateTermSpan(
   world: World,
   { region, term, at }: { readonly region: number; readonly term: number; readonly at: Micros },
   change: (span: TermSpan) => TermSpan = (span) => span,
@@ -56,14 +56,14 @@ export function beginLeadership(
   inherited: number,
 ): void {
   const { region, term, store } = replica;
-  termSpan(world, { region, term, at }, (span) => {
+  updateTermSpan(world, { region, term, at }, (span) => {
     return { ...span, leader: store, leaderFrom: at, leaderTo: null, inherited };
   });
 }
 
 export function endLeadership(world: World, replica: Replica, at: Micros): void {
   const { region, term, store } = replica;
-  termSpan(world, { region, term, at }, (span) =>
+  updateTermSpan(world, { region, term, at }, (span) =>
     span.leader === store && span.leaderTo === null ? { ...span, leaderTo: at } : span,
   );
 }

@@ -7,13 +7,13 @@ import { isRaw } from '../../tikv/client/request.ts';
 import { SECOND, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import type { CpuEvent } from '../../tikv/cpu/event.ts';
 import { countWrites } from '../../tikv/raftstore/entry-writes.ts';
-import { own, type Own } from '../state/copy-on-write.ts';
+import { own, type Writable } from '../state/copy-on-write.ts';
 import {
   newCounts,
   newTraffic,
   RECENT_KEPT,
   SECONDS_KEPT,
-  type Counts,
+  type SecondCounts,
   type ReplicaCounts,
   type StoreCounts,
   type TrafficSecond,
@@ -24,10 +24,10 @@ import { sampleWaits } from './fold-load-waits.ts';
 import { measureMoves } from './fold-moves.ts';
 import { foldVerdict } from './fold-verdict.ts';
 
-const ownCounts = (world: World): Own<Counts> =>
+const ownCounts = (world: World): Writable<SecondCounts> =>
   own(world, own(world, world, 'traffic'), 'current');
 
-function ownStore(world: World, store: NodeId): Own<StoreCounts> {
+function ownStore(world: World, store: NodeId): Writable<StoreCounts> {
   const stores = own(world, ownCounts(world), 'stores');
   stores[store] ??= {
     serving: 0,
@@ -42,14 +42,14 @@ function ownStore(world: World, store: NodeId): Own<StoreCounts> {
   return own(world, stores, store);
 }
 
-function ownReplicaCounts(world: World, store: NodeId, region: RegionId): Own<ReplicaCounts> {
+function ownReplicaCounts(world: World, store: NodeId, region: RegionId): Writable<ReplicaCounts> {
   const replicas = own(world, ownStore(world, store), 'replicas');
   replicas[region] ??= { served: 0, copied: 0 };
   return own(world, replicas, region);
 }
 
 /** Finalizes the statistics of every second that has ended by `at`. Call it before applying a record of that time. */
-export function finishSeconds(world: Own<World>, at: Micros): void {
+export function finishSeconds(world: Writable<World>, at: Micros): void {
   // If the cluster was restored from saved disks, its history does not start at time 0.
   if (world.records === 0) world.traffic = newTraffic(Math.floor(at / SECOND));
   while (at >= (world.traffic.current.second + 1) * SECOND) {
@@ -63,7 +63,7 @@ export function finishSeconds(world: Own<World>, at: Micros): void {
   sampleWaits(world, at);
 }
 
-function finishSecond(world: Own<World>): void {
+function finishSecond(world: Writable<World>): void {
   const traffic = own(world, world, 'traffic');
   const next = traffic.current.second + 1;
   foldDemand(world, next * SECOND);
@@ -82,7 +82,7 @@ function finishSecond(world: Own<World>): void {
   world.changes += 1;
 }
 
-const summaryOf = ({ second, wanted, failed, slowest, times }: Counts): TrafficSecond => ({
+const summaryOf = ({ second, wanted, failed, slowest, times }: SecondCounts): TrafficSecond => ({
   second,
   wanted,
   done: times.length,

@@ -11,42 +11,42 @@ import { conflictKind } from '../topics/transactions/conflict-kind.ts';
 import { expiryOf, locksIn, txnOf } from '../topics/transactions/transaction.ts';
 import {
   KEYS_KEPT,
-  MEETINGS_KEPT,
+  ENCOUNTERS_KEPT,
   READS_KEPT,
   STEPS_KEPT,
   TRANSACTIONS_KEPT,
-  type Transaction,
+  type TrackedTxn,
   type Transactions,
   type TxnCall,
   type TxnConflict,
   type TxnKey,
 } from '../state/mvcc.ts';
-import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
+import { own, ownEntry, type Writable } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';
-import { rowOf, setRow } from './keyed-rows.ts';
+import { rowByKey, setRow } from './keyed-rows.ts';
 import { foldStatement } from './fold-clients.ts';
 
 type Begun = EventOfType<'client/txn-begun'>;
 
-const ownList = (world: World): Own<Transactions['list']> =>
+const ownList = (world: World): Writable<Transactions['list']> =>
   own(world, own(world, world, 'transactions'), 'list');
 
 /** Returns a mutable copy of the transaction with this start timestamp, or undefined if it is too old or unknown. */
-const ownTxn = (world: World, startTs: number | 'max'): Own<Transaction> | undefined =>
+const ownTxn = (world: World, startTs: number | 'max'): Writable<TrackedTxn> | undefined =>
   ownNewest(world, (each) => each.startTs === startTs);
 
 function ownNewest(
   world: World,
-  isMeant: (txn: Transaction) => boolean,
-): Own<Transaction> | undefined {
-  const place = world.transactions.list.findLastIndex(isMeant);
+  matches: (txn: TrackedTxn) => boolean,
+): Writable<TrackedTxn> | undefined {
+  const place = world.transactions.list.findLastIndex(matches);
   return place < 0 ? undefined : ownEntry(world, ownList(world), place);
 }
 
 /** Folds a client's events about its transactions. */
 export function foldTransactions(world: World, at: Micros, node: NodeId, event: ClientEvent): void {
   if (event.type === 'client/op-started' || event.type === 'client/op-ended')
-    takeTurn(world, node, event.request);
+    startNextStatement(world, node, event.request);
   if (event.type === 'client/op-ended') {
     grant(world, node, event);
     return foldAnswered(world, at, node, event.request);
@@ -54,9 +54,9 @@ export function foldTransactions(world: World, at: Micros, node: NodeId, event: 
   if (!('startTs' in event)) return;
   if (event.type === 'client/txn-begun') return begin(world, at, node, event);
   if (event.type === 'client/lock-met' || event.type === 'client/lock-settled')
-    meet(world, at, node, event);
+    noteLock(world, at, node, event);
   const txn = ownTxn(world, event.startTs);
-  if (txn !== undefined) goOn(txn, at, event);
+  if (txn !== undefined) advanceTxn(txn, at, event);
 }
 
 /** Whether the request joins its client's transaction, if one is open when the request runs. */
@@ -66,7 +66,7 @@ const isStatement = (request: ClientRequest): boolean =>
     : !isRaw(request) && !['gc', 'begin', 'move'].includes(request.type);
 
 /** A client runs statements in order, so the oldest open one is the one that is running. */
-function takeTurn(world: World, client: NodeId, request: ClientRequest): void {
+function startNextStatement(world: World, client: NodeId, request: ClientRequest): void {
   if (request.type !== 'begin' && !isStatement(request)) return;
   const place = world.transactions.list.findLastIndex((each) => each.client === client);
   const txn = world.transactions.list[place];
@@ -80,10 +80,10 @@ function takeTurn(world: World, client: NodeId, request: ClientRequest): void {
   foldStatement(world, client, next.op, txn.startTs);
 }
 
-type Met = EventOfType<'client/lock-met' | 'client/lock-settled'>;
+type LockEvent = EventOfType<'client/lock-met' | 'client/lock-settled'>;
 
 /** Records the encounter on the transaction that holds the lock, because the other side may be a read without a transaction. */
-function meet(world: World, at: Micros, client: NodeId, event: Met): void {
+function noteLock(world: World, at: Micros, client: NodeId, event: LockEvent): void {
   const holder = ownTxn(world, event.lockTs);
   if (holder === undefined) return;
   const { op, key } = event;
@@ -91,7 +91,7 @@ function meet(world: World, at: Micros, client: NodeId, event: Met): void {
   const status = event.type === 'client/lock-settled' ? event.status : null;
   const before = holder.met[place];
   if (before === undefined)
-    holder.met = [...holder.met, { client, op, key, at, status }].slice(-MEETINGS_KEPT);
+    holder.met = [...holder.met, { client, op, key, at, status }].slice(-ENCOUNTERS_KEPT);
   else if (status !== null && status !== before.status)
     holder.met = holder.met.with(place, { ...before, status, at });
 }
@@ -140,11 +140,11 @@ function begin(world: World, at: Micros, client: NodeId, event: Begun): void {
   list.splice(oldest, 1);
 }
 
-function goOn(txn: Own<Transaction>, at: Micros, event: ClientEvent): void {
+function advanceTxn(txn: Writable<TrackedTxn>, at: Micros, event: ClientEvent): void {
   switch (event.type) {
     case 'client/txn-buffered': {
       const others = txn.buffer.filter(([key]) => key !== event.key);
-      const all: Transaction['buffer'] = [...others, [event.key, event.value]];
+      const all: TrackedTxn['buffer'] = [...others, [event.key, event.value]];
       txn.buffer = all.toSorted(([a], [b]) => (a < b ? -1 : 1));
       return;
     }
@@ -195,13 +195,13 @@ function goOn(txn: Own<Transaction>, at: Micros, event: ClientEvent): void {
   }
 }
 
-function ask(txn: Own<Transaction>, at: Micros, keys: readonly Bytes[]): void {
+function ask(txn: Writable<TrackedTxn>, at: Micros, keys: readonly Bytes[]): void {
   txn.asked = [...txn.asked, { at, keys }].slice(-STEPS_KEPT);
 }
 
 /** Starts a lock wait. A waiting client retries periodically, so the same lock does not start a new wait. */
 function wait(
-  txn: Own<Transaction>,
+  txn: Writable<TrackedTxn>,
   at: Micros,
   { key, lockTs }: { readonly key: Bytes; readonly lockTs: number | 'max' },
 ): void {
@@ -211,7 +211,7 @@ function wait(
   txn.waits = { key, lockTs: holder, since: at };
 }
 
-function endWait(txn: Own<Transaction>, at: Micros): void {
+function endWait(txn: Writable<TrackedTxn>, at: Micros): void {
   if (txn.waits === null) return;
   txn.waited = [...txn.waited, { ...txn.waits, until: at }].slice(-STEPS_KEPT);
   txn.waits = null;
@@ -322,11 +322,11 @@ export function foldTxnKeys(world: World, at: Micros, store: NodeId, event: Regi
     }
     case 'txn/deadlock-found': {
       const txn = ownTxn(world, event.startTs);
-      const circle = event.waitChain.map(({ txn: startTs, waitForTxn: lockTs, key }) => {
+      const cycle = event.waitChain.map(({ txn: startTs, waitForTxn: lockTs, key }) => {
         return { startTs, lockTs, key };
       });
       const { key, lockTs } = event;
-      if (txn !== undefined) txn.deadlock = { at, key, lockTs: Number(lockTs), circle };
+      if (txn !== undefined) txn.deadlock = { at, key, lockTs: Number(lockTs), circle: cycle };
       return;
     }
     case 'txn/prewrite-rejected': {
@@ -344,20 +344,20 @@ export function foldTxnKeys(world: World, at: Micros, store: NodeId, event: Regi
 export const appliesFirst = (world: World, store: NodeId, region: RegionId): boolean =>
   (world.replicas[store]?.[region]?.applied ?? 0) >= (world.regions[region]?.applied ?? Infinity);
 
-function noteChecked(txn: Own<Transaction> | undefined, keys: readonly Bytes[]): void {
+function noteChecked(txn: Writable<TrackedTxn> | undefined, keys: readonly Bytes[]): void {
   if (txn === undefined) return;
   const followed = keys.filter((key) => isFollowed(txn, key));
   txn.checkedKeys = [...new Set([...(txn.checkedKeys ?? []), ...followed])];
 }
 
-const CHECKED: Readonly<Record<string, Transaction['checked']>> = {
+const CHECKED: Readonly<Record<string, TrackedTxn['checked']>> = {
   Committed: 'committed',
   RolledBack: 'missing',
 };
 
 function lockKey(
   world: World,
-  txn: Own<Transaction>,
+  txn: Writable<TrackedTxn>,
   at: Micros,
   event: EventOfType<'mvcc/lock-written'>,
 ): void {
@@ -438,7 +438,7 @@ export function foldCollected(world: World, at: Micros, key: Bytes, startTs: num
 }
 
 /** Records a client's prewrite or commit request, which replaces any earlier one of its kind for the same keys. */
-export function foldTxnRequest(world: Own<World>, { id: call, request }: TxnKvRequest): void {
+export function foldTxnRequest(world: Writable<World>, { id: call, request }: TxnKvRequest): void {
   if (request.type !== 'prewrite' && request.type !== 'commit') return;
   const txn = ownTxn(world, request.startTs);
   if (txn === undefined) return;
@@ -457,42 +457,42 @@ export function foldTxnRequest(world: Own<World>, { id: call, request }: TxnKvRe
 
 /** Records that a client has received a successful prewrite or commit response. */
 export function foldTxnAnswer(
-  world: Own<World>,
+  world: Writable<World>,
   client: NodeId,
   { id, result }: TxnKvResponse,
 ): void {
   const does = result.ok ? result.response.type : null;
   if (does !== 'prewrite' && does !== 'commit') return;
-  const isMeant = (each: TxnCall) => each.call === id && each.does === does;
+  const matches = (each: TxnCall) => each.call === id && each.does === does;
   const asker = world.transactions.list.findLast(
-    (txn) => txn.client === client && txn.calls.some(isMeant),
+    (txn) => txn.client === client && txn.calls.some(matches),
   );
   const txn = asker && ownTxn(world, asker.startTs);
   if (txn === undefined) return;
-  txn.calls = txn.calls.map((each) => (isMeant(each) ? { ...each, hasSucceeded: true } : each));
+  txn.calls = txn.calls.map((each) => (matches(each) ? { ...each, hasSucceeded: true } : each));
   world.changes += 1;
 }
 
-const keyOf = ({ keys }: Pick<Transaction, 'keys'>, key: Bytes): TxnKey | undefined =>
-  rowOf(keys, key);
+const keyOf = ({ keys }: Pick<TrackedTxn, 'keys'>, key: Bytes): TxnKey | undefined =>
+  rowByKey(keys, key);
 
 /**
  * An outside program's transaction can have any number of keys. Beyond the limit, only its primary and buffered keys are
  * tracked.
  */
-function isFollowed(txn: Transaction, key: Bytes): boolean {
+function isFollowed(txn: TrackedTxn, key: Bytes): boolean {
   const { keys, primary, buffer } = txn;
   if (keys.length < KEYS_KEPT || key === primary || keyOf(txn, key) !== undefined) return true;
   return buffer[countWhile(buffer, ([each]) => each < key)]?.[0] === key;
 }
 
-function put(world: World, txn: Own<Transaction> | undefined, row: TxnKey): void {
+function put(world: World, txn: Writable<TrackedTxn> | undefined, row: TxnKey): void {
   if (txn !== undefined && isFollowed(txn, row.key)) setRow(own(world, txn, 'keys'), row);
 }
 
 /** Marks a dead client's transactions as abandoned. */
 export function foldAbandoned(world: World, at: Micros, node: NodeId): void {
-  const isLeft = (txn: Transaction) =>
+  const isLeft = (txn: TrackedTxn) =>
     txn.client === node && (txn.endedAt === null || Boolean(txn.heldAt));
   const { list } = world.transactions;
   if (!list.some(isLeft)) return;

@@ -3,16 +3,16 @@
 
 import type { Command } from '../../sim/command.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
-import { newestItem, type Returning } from '../state/activity.ts';
-import type { Own } from '../state/copy-on-write.ts';
+import { newestItem, type ReturningStore } from '../state/activity.ts';
+import type { Writable } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';
-import { storesOf } from '../topics/cluster/questions.ts';
+import { storesOf } from '../topics/cluster/selectors.ts';
 import { canTalk } from '../topics/cluster/reach.ts';
 import { strandedOn } from '../topics/raft/succession.ts';
 import { tiedCandidates } from '../topics/raft/vote.ts';
 import { lockedKeys, txnOf } from '../topics/transactions/transaction.ts';
-import { put, openItem } from './fold-activity.ts';
-import { isLeft } from '../topics/transactions/left-behind.ts';
+import { putActivity, mergeableItem } from './fold-activity.ts';
+import { hasLeftLocks } from '../topics/transactions/left-behind.ts';
 import type { EventOfType } from '../../sim/record.ts';
 import { storeOfPeer } from '../topics/cluster/region.ts';
 import { isRefusedForLog } from '../topics/raft/refused-vote.ts';
@@ -25,7 +25,7 @@ export function noteTie(world: World, at: Micros, store: NodeId, region: RegionI
   // Confirming a tie counts two majorities for each candidate, so skip that for the term's remaining votes.
   if (newestItem(world.history, 'tie', (item) => item.region === region)?.term === term) return;
   const stores = tiedCandidates(world, region, term);
-  if (stores.length > 0) put(world, at, { type: 'tie', region, term, stores });
+  if (stores.length > 0) putActivity(world, at, { type: 'tie', region, term, stores });
 }
 
 /**
@@ -40,8 +40,8 @@ export function noteRefusedVote(
 ): void {
   const candidate = storeOfPeer(world.regions[event.region]?.region, event.candidate);
   if (candidate === null || !isRefusedForLog(event)) return;
-  const earlier = openItem(world, 'vote-refused', (item) => item.candidate === candidate);
-  put(world, at, { type: 'vote-refused', store, candidate, pre: event.pre }, earlier);
+  const earlier = mergeableItem(world, 'vote-refused', (item) => item.candidate === candidate);
+  putActivity(world, at, { type: 'vote-refused', store, candidate, pre: event.pre }, earlier);
 }
 
 /** Call this before the log is truncated from this index. */
@@ -53,11 +53,16 @@ export function noteDiscarded(
 ): void {
   const replica = world.replicas[store]?.[region];
   const stranded = replica && strandedOn(world, replica);
-  if (stranded && stranded.index >= from) put(world, at, { type: 'discarded', ...stranded });
+  if (stranded && stranded.index >= from)
+    putActivity(world, at, { type: 'discarded', ...stranded });
 }
 
 /** Filters out what the store has applied, and Regions that it no longer belongs to. */
-const stillLacking = (world: World, store: NodeId, lacks: Returning['lacks']): Returning['lacks'] =>
+const stillLacking = (
+  world: World,
+  store: NodeId,
+  lacks: ReturningStore['lacks'],
+): ReturningStore['lacks'] =>
   lacks.filter(
     ({ region, index }) =>
       (world.replicas[store]?.[region]?.applied ?? 0) < index &&
@@ -65,7 +70,7 @@ const stillLacking = (world: World, store: NodeId, lacks: Returning['lacks']): R
   );
 
 /** Call this before the command is folded. */
-export function noteRepair(world: Own<World>, since: Micros, command: Command): void {
+export function noteRepair(world: Writable<World>, since: Micros, command: Command): void {
   const fault = faultOf(command);
   if (fault === null || !bringsBack(fault)) return;
   const isStart = fault.kind !== 'cut';
@@ -75,9 +80,9 @@ export function noteRepair(world: Own<World>, since: Micros, command: Command): 
   }));
   const stores = storesOf(world);
   const back = stores.filter((store) => !isStart || fault.nodes.includes(store));
-  const behind = back.flatMap((store): Returning | [] => {
+  const behind = back.flatMap((store): ReturningStore | [] => {
     // After a cut, a store has missed only what was applied on the other side alone.
-    const isMissed = ({ region, index }: Returning['lacks'][number]): boolean =>
+    const isMissed = ({ region, index }: ReturningStore['lacks'][number]): boolean =>
       isStart ||
       stores.every(
         (other) =>
@@ -94,7 +99,7 @@ export function noteRepair(world: Own<World>, since: Micros, command: Command): 
 
 /** An event without entries is a snapshot. */
 export function noteReceived(
-  world: Own<World>,
+  world: Writable<World>,
   store: NodeId,
   event: { readonly region: RegionId; readonly entries?: readonly { readonly index: number }[] },
 ): void {
@@ -110,27 +115,28 @@ export function noteReceived(
 }
 
 /** Call after the store has applied an entry or a snapshot. */
-export function noteCaughtUp(world: Own<World>, at: Micros, store: NodeId): void {
+export function noteCaughtUp(world: Writable<World>, at: Micros, store: NodeId): void {
   const found = world.returning.find((each) => each.store === store);
   if (found === undefined) return;
   const { lacks, ...got } = found;
   if (stillLacking(world, store, lacks).length > 0) return;
   world.returning = world.returning.filter((each) => each !== found);
-  if (got.entries + got.snapshots > 0) put(world, at, { type: 'caught-up', ...got });
+  if (got.entries + got.snapshots > 0) putActivity(world, at, { type: 'caught-up', ...got });
 }
 
-const isAskedFor = ({ deeds }: World, op: number): boolean =>
-  deeds.list.some((deed) => deed.op === op);
+const isUserOp = ({ deeds: actions }: World, op: number): boolean =>
+  actions.list.some((issued) => issued.op === op);
 
 /** Call this after the lock is folded. Pessimistic locks are skipped, because their requests already report them. */
 export function noteLocked(world: World, at: Micros, startTs: number): void {
   const txn = txnOf(world, startTs);
   if (txn?.phase !== 'prewriting' || txn.pessimistic || txn.keys.length < txn.buffer.length) return;
   const { client } = txn;
-  if (!isAskedFor(world, world.clients[client]?.open[0]?.op ?? -1)) return;
+  if (!isUserOp(world, world.clients[client]?.open[0]?.op ?? -1)) return;
   if (newestItem(world.history, 'locked', (item) => item.startTs === startTs)) return;
   const keys = lockedKeys(txn).toSorted();
-  if (keys.length > 0) put(world, at, { type: 'locked', client, txn: txn.name, startTs, keys });
+  if (keys.length > 0)
+    putActivity(world, at, { type: 'locked', client, txn: txn.name, startTs, keys });
 }
 
 /** A load's prewrites are left out. A client retries at a lock, so its newest rejection replaces the previous one. */
@@ -141,9 +147,9 @@ export function noteRejectedPrewrite(
   { startTs, keys }: EventOfType<'txn/prewrite-rejected'>,
 ): void {
   const client = txnOf(world, startTs)?.client;
-  if (client === undefined || !isAskedFor(world, world.clients[client]?.open[0]?.op ?? -1)) return;
-  const earlier = openItem(world, 'prewrite-rejected', (item) => item.client === client);
-  put(world, at, { type: 'prewrite-rejected', store, client, keys }, earlier);
+  if (client === undefined || !isUserOp(world, world.clients[client]?.open[0]?.op ?? -1)) return;
+  const earlier = mergeableItem(world, 'prewrite-rejected', (item) => item.client === client);
+  putActivity(world, at, { type: 'prewrite-rejected', store, client, keys }, earlier);
 }
 
 export function noteSettled(
@@ -152,8 +158,8 @@ export function noteSettled(
   client: NodeId,
   { op, key, lockTs, status }: EventOfType<'client/lock-settled'>,
 ): void {
-  if (status === 'alive' || status === 'unlocked' || !isAskedFor(world, op)) return;
+  if (status === 'alive' || status === 'unlocked' || !isUserOp(world, op)) return;
   const holder = txnOf(world, lockTs);
-  if (holder !== null && isLeft(world, holder))
-    put(world, at, { type: 'lock-settled', client, key, status });
+  if (holder !== null && hasLeftLocks(world, holder))
+    putActivity(world, at, { type: 'lock-settled', client, key, status });
 }

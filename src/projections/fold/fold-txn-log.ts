@@ -10,38 +10,38 @@ import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import type { TxnKvResponse } from '../../tikv/txn/message.ts';
 import { own } from '../state/copy-on-write.ts';
 import type { KeyVersions } from '../state/mvcc.ts';
-import { LOGGED_KEPT, type Logged, type LoggedEvent } from '../state/txn-log.ts';
+import { LOGGED_KEPT, type TxnLogEntry, type LoggedEvent } from '../state/txn-log.ts';
 import type { World } from '../state/world.ts';
-import { givenIn } from '../topics/commands/given.ts';
+import { issuedIn } from '../topics/commands/issued-command.ts';
 import { isStaleRead } from '../topics/transactions/staleness.ts';
-import { overAt, txnOf } from '../topics/transactions/transaction.ts';
+import { finishedAt, txnOf } from '../topics/transactions/transaction.ts';
 import { appliesFirst } from './fold-transactions.ts';
-import { rowOf } from './keyed-rows.ts';
+import { rowByKey } from './keyed-rows.ts';
 import { faultOf } from '../../sim/commands/all.ts';
 import { affectsService, soleTargetOf } from '../../sim/commands/fault.ts';
 
-type Of<Type> = Extract<LoomEvent, { readonly type: Type }>;
+type EventOf<Type> = Extract<LoomEvent, { readonly type: Type }>;
 export type Logger<Event> = (world: World, node: NodeId, event: Event) => void;
 
 /** Old entries are dropped in batches of this size, because removing one shifts all the others. */
-const SLACK = 100;
+const TRIM_BATCH = 100;
 /** The maximum number of old entries that are kept for open transactions. */
-const SPARED = 400;
+const SPARED_MAX = 400;
 
 export function log(world: World, node: NodeId, event: LoggedEvent): void {
   const entries = own(world, own(world, world, 'transactions'), 'log');
   entries.push({ n: world.records - 1, at: world.at, node, event });
-  if (entries.length > LOGGED_KEPT + SLACK) trim(world, entries);
+  if (entries.length > LOGGED_KEPT + TRIM_BATCH) trim(world, entries);
 }
 
 /** Drops old entries. An open transaction keeps its earlier steps, however much a load has logged since. */
-function trim(world: World, entries: Logged[]): void {
-  const old = entries.slice(0, SLACK + SPARED);
+function trim(world: World, entries: TxnLogEntry[]): void {
+  const old = entries.slice(0, TRIM_BATCH + SPARED_MAX);
   const open = old.flatMap(({ node, event }) => {
     if (event.type !== 'client/txn-begun') return [];
     return txnOf(world, event.startTs)?.endedAt === null ? { ...event, node } : [];
   });
-  const isSpared = ({ node, event }: Logged): boolean =>
+  const isSpared = ({ node, event }: TxnLogEntry): boolean =>
     open.some((txn) =>
       'op' in event
         ? node === txn.node && event.op >= txn.op
@@ -49,7 +49,7 @@ function trim(world: World, entries: Logged[]): void {
     );
   const spared = old.filter(isSpared);
   const others = old.filter((entry) => !isSpared(entry));
-  const gone = new Set((spared.length > SPARED ? old : others).slice(0, SLACK));
+  const gone = new Set((spared.length > SPARED_MAX ? old : others).slice(0, TRIM_BATCH));
   entries.splice(0, old.length, ...old.filter((entry) => !gone.has(entry)));
 }
 
@@ -71,7 +71,11 @@ function logOnce(world: World, node: NodeId, event: LoggedEvent): void {
 const isTransactional = (request: ClientRequest): boolean =>
   !isRaw(request) && !isStaleRead(request) && request.type !== 'gc';
 
-const logOperation: Logger<Of<'client/op-started' | 'client/op-ended'>> = (world, node, event) => {
+const logOperation: Logger<EventOf<'client/op-started' | 'client/op-ended'>> = (
+  world,
+  node,
+  event,
+) => {
   if (isTransactional(event.request)) log(world, node, event);
 };
 
@@ -80,7 +84,7 @@ const logDeath: Logger<{ readonly node: NodeId }> = (world, _by, { node }) => {
     log(world, node, { type: 'client-died' });
 };
 
-const logResolved: Logger<Pick<Of<'txn/locks-resolved'>, 'keys' | 'startTs'>> = (
+const logResolved: Logger<Pick<EventOf<'txn/locks-resolved'>, 'keys' | 'startTs'>> = (
   world,
   node,
   { keys, startTs },
@@ -88,18 +92,18 @@ const logResolved: Logger<Pick<Of<'txn/locks-resolved'>, 'keys' | 'startTs'>> = 
 
 function logRegion(world: World, node: NodeId, type: 'elected' | 'split', id: RegionId): void {
   const region = world.regions[id]?.region;
-  const isRunning = world.transactions.list.some((txn) => overAt(txn) === null);
+  const isRunning = world.transactions.list.some((txn) => finishedAt(txn) === null);
   if (region !== undefined && isRunning) log(world, node, { type, region });
 }
 
 const rowsOn = (world: World, node: NodeId, key: Bytes): KeyVersions | undefined =>
-  rowOf(world.transactions.versions[node] ?? [], key);
+  rowByKey(world.transactions.versions[node] ?? [], key);
 
 /** A long value has its own row, which the store may report after the lock. */
 function valueIn(
   world: World,
   node: NodeId,
-  event: Of<'mvcc/lock-written' | 'mvcc/write-written'>,
+  event: EventOf<'mvcc/lock-written' | 'mvcc/write-written'>,
 ): { readonly value?: Bytes | null } {
   const { key, startTs, shortValue } = event;
   const type = 'lockType' in event ? event.lockType : event.writeType;
@@ -111,7 +115,7 @@ function valueIn(
   return { value: value ?? '' };
 }
 
-export const LOGGERS: { readonly [Type in LoomEvent['type']]?: Logger<Of<Type>> } = {
+export const LOGGERS: { readonly [Type in LoomEvent['type']]?: Logger<EventOf<Type>> } = {
   'client/op-started': logOperation,
   'client/op-ended': logOperation,
   'client/txn-begun': log,
@@ -216,7 +220,11 @@ export function logAnswer(
     });
 }
 
-export function logCommand(world: World, { command, op }: Of<'command/given'>, mark?: Mark): void {
+export function logCommand(
+  world: World,
+  { command, op }: EventOf<'command/given'>,
+  mark?: Mark,
+): void {
   const isHidden = isUnseen({ mark });
   const fault = faultOf(command);
   if (command.type === 'request' && op !== null) {
@@ -224,6 +232,6 @@ export function logCommand(world: World, { command, op }: Of<'command/given'>, m
       log(world, command.client, { type: 'marked', op, step: mark?.step ?? null });
   } else if (affectsService(fault) && !isHidden && world.transactions.log.length > 0) {
     const node = fault && soleTargetOf(fault);
-    log(world, node ?? '', { type: 'fault', given: givenIn(world, command) });
+    log(world, node ?? '', { type: 'fault', given: issuedIn(world, command) });
   }
 }

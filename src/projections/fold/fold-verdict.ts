@@ -4,13 +4,13 @@
 import { equalPlain } from '../../base/plain.ts';
 import { newestItem } from '../state/activity.ts';
 import { lateRate, type Bottleneck } from '../state/bottleneck.ts';
-import type { Own } from '../state/copy-on-write.ts';
+import type { Writable } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';
 import { bottleneckOf, currentVerdict, lastChange } from '../topics/traffic/bottleneck.ts';
 import { shareOf } from '../topics/traffic/limit-from-waits.ts';
 import { trafficLoad } from '../topics/traffic/loads.ts';
 import { slowParts } from '../topics/traffic/slow-parts.ts';
-import { put } from './fold-activity.ts';
+import { putActivity } from './fold-activity.ts';
 
 /** A conclusive diagnosis is replaced after this many seconds of different ones. */
 const DOUBTS_MAX = 4;
@@ -30,7 +30,7 @@ const gist = (world: World, diagnosis: Bottleneck): unknown[] => [
 ];
 
 /** Equally busy stores take turns being the busiest, so keep the displayed ones as long as the text about them is true. */
-function asHeld(world: World, { limit, idle }: Bottleneck, fresh: Bottleneck): Bottleneck {
+function stabilized(world: World, { limit, idle }: Bottleneck, fresh: Bottleneck): Bottleneck {
   // The last Region stays the bottleneck wherever PD moves it.
   if (limit.type === 'last-region' && fresh.limit.type === 'moving')
     return { ...fresh, limit, idle };
@@ -44,7 +44,7 @@ function asHeld(world: World, { limit, idle }: Bottleneck, fresh: Bottleneck): B
 }
 
 /** Call this when a second has ended. */
-export function foldVerdict(world: Own<World>): void {
+export function foldVerdict(world: Writable<World>): void {
   if (trafficLoad(world) === null) return;
   const fresh = bottleneckOf(world);
   const old = world.verdict;
@@ -52,7 +52,7 @@ export function foldVerdict(world: Own<World>): void {
   const current = currentVerdict(world);
   if (current !== null && isConclusive(current.held)) {
     const { held } = current;
-    const next = asHeld(world, held, fresh);
+    const next = stabilized(world, held, fresh);
     // A bottleneck is outdated once PD has begun to work on it.
     const isOutdated = next.limit.type === 'moving' && held.limit.type !== 'keeps-up';
     const agrees =
@@ -75,20 +75,20 @@ export function foldVerdict(world: Own<World>): void {
     before,
     last: isConclusive(fresh) ? fresh : last,
   };
-  if (isConclusive(fresh) || fresh.limit.type === 'outage') noteTurn(world, fresh);
+  if (isConclusive(fresh) || fresh.limit.type === 'outage') noteChangeOfLimit(world, fresh);
 }
 
-function noteTurn(world: World, { at, limit: { type }, full, stores }: Bottleneck): void {
+function noteChangeOfLimit(world: World, { at, limit: { type }, full, stores }: Bottleneck): void {
   const isBehind = type !== 'keeps-up';
   const isAll = full.length === stores.length;
   const earlier = newestItem(world.history, 'traffic');
   // While the cluster stays behind, a different bottleneck is reported only after a change by the user.
-  const isNews =
+  const hasChanged =
     isBehind !== (earlier?.isBehind ?? false) ||
     (isBehind &&
       earlier !== undefined &&
       earlier.at <= lastChange(world) &&
       full.length > 0 &&
       !equalPlain(full, earlier.full));
-  if (isNews) put(world, at, { type: 'traffic', isBehind, full, isAll });
+  if (hasChanged) putActivity(world, at, { type: 'traffic', isBehind, full, isAll });
 }

@@ -9,7 +9,7 @@ import type { Command } from '../../sim/command.ts';
 import type { EventOfType, JournalRecord, LoomEvent } from '../../sim/record.ts';
 import { isSetupOp } from '../state/samples.ts';
 import { foldCall, foldClient, foldLookup, foldServed } from './fold-clients.ts';
-import { foldDeed, foldProposed, foldQueued, foldSaved } from './fold-deeds.ts';
+import { foldUserCommand, foldProposed, foldQueued, foldSaved } from './fold-user-commands.ts';
 import { foldDestroyLost, foldDestroyWrite, foldRangeDestroyed } from './fold-destroyed-ranges.ts';
 import {
   foldDestroyed,
@@ -19,7 +19,7 @@ import {
   foldTimestamps,
   foldVersions,
 } from './fold-mvcc.ts';
-import { foldConverted, foldMarked, foldTwins } from './fold-samples.ts';
+import { foldConverted, foldMarked, foldRawDuplicates } from './fold-samples.ts';
 import { foldAbandoned, foldTransactions, foldTxnKeys } from './fold-transactions.ts';
 import {
   noteClient,
@@ -64,7 +64,7 @@ import {
   foldQueue,
 } from './fold-traffic.ts';
 import { followMessage, followProposal, followQueue } from './fold-load-waits.ts';
-import { own, type Own } from '../state/copy-on-write.ts';
+import { own, type Writable } from '../state/copy-on-write.ts';
 import { foldTrapMet, foldUndo } from './undo.ts';
 import type { World } from '../state/world.ts';
 import { withWrittenRule } from '../../tikv/rules/written-rules.ts';
@@ -82,10 +82,10 @@ import {
   noteTie,
 } from './fold-turning-points.ts';
 
-type Fold<Event> = (world: Own<World>, at: Micros, node: NodeId, event: Event) => void;
+type Fold<Event> = (world: Writable<World>, at: Micros, node: NodeId, event: Event) => void;
 
 /** Updates `world` to the state after `record`. Throws if a record is skipped or folded twice. */
-export function foldRecord(world: Own<World>, record: JournalRecord): void {
+export function foldRecord(world: Writable<World>, record: JournalRecord): void {
   // Untranslated: this reports a bug in Loom.
   if (record.n !== world.records)
     throw new AssertionFailed(`record ${record.n} is folded where ${world.records} is due`);
@@ -100,13 +100,13 @@ export function foldRecord(world: Own<World>, record: JournalRecord): void {
 }
 
 function foldCommand(
-  world: Own<World>,
+  world: Writable<World>,
   { n, at, mark }: JournalRecord,
   event: EventOfType<'command/given'>,
 ): void {
   const { command, op } = event;
   logCommand(world, event, mark);
-  foldDeed(world, { at, record: n, command, op }, mark);
+  foldUserCommand(world, { at, record: n, command, op }, mark);
   if (mark?.isOpening || isSetup({ mark })) noteSetup(world, at, command, mark);
   else noteCommand(world, at, command);
   foldUndo(world, command);
@@ -355,7 +355,7 @@ const FOLDS: {
   'client/op-started': (world, at, node, event) => {
     foldClient(world, at, node, event);
     foldTransactions(world, at, node, event);
-    foldTwins(world, event.request);
+    foldRawDuplicates(world, event.request);
     countStart(world, event);
   },
   'client/stale-ts-chosen': foldClient,
@@ -471,7 +471,7 @@ for (const [type, log] of Object.entries(LOGGERS) as [string, Logger<LoomEvent>]
 }
 
 /** Applies a command that changes a setting, switches a rule off or on, or replaces a rule with a student's version. */
-function foldRules(world: Own<World>, command: Command): void {
+function foldRules(world: Writable<World>, command: Command): void {
   if (command.type === 'config-set')
     world.settings = { ...world.settings, [command.name]: command.value };
   if (command.type === 'write-rule') world.written = withWrittenRule(world.written, command);

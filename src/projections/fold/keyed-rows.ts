@@ -12,7 +12,7 @@ const INDEXED_FROM = 16;
 
 const indexes = new WeakMap<readonly Keyed[], Map<Bytes, Keyed>>();
 
-export function rowOf<Row extends Keyed>(rows: readonly Row[], key: Bytes): Row | undefined {
+export function rowByKey<Row extends Keyed>(rows: readonly Row[], key: Bytes): Row | undefined {
   if (rows.length < INDEXED_FROM) return rows.find((row) => row.key === key);
   let index = indexes.get(rows);
   if (index === undefined) {
@@ -24,7 +24,7 @@ export function rowOf<Row extends Keyed>(rows: readonly Row[], key: Bytes): Row 
 
 /** Replaces the row that has the same key, or appends this one. */
 export function setRow<Row extends Keyed>(rows: Row[], row: Row): void {
-  const old = rowOf(rows, row.key);
+  const old = rowByKey(rows, row.key);
   rows[old === undefined ? rows.length : rows.indexOf(old)] = row;
   indexes.get(rows)?.set(row.key, row);
 }

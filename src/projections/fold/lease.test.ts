@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { microsOf } from '../../tikv/config.ts';
-import { leaderOf, leaseOf } from '../topics/cluster/questions.ts';
+import { leaderOf, leaseOf } from '../topics/cluster/selectors.ts';
 import { labOf } from '../../testing/harness/drivers/lab-of.ts';
 
 async function led() {

@@ -9,7 +9,7 @@ import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { dataAt } from '../state/region-data.ts';
 import { foldRecord } from './fold.ts';
-import { heartbeatDue, leaderOf } from '../topics/cluster/questions.ts';
+import { heartbeatDue, leaderOf } from '../topics/cluster/selectors.ts';
 import { listRecord, newEventList } from '../explanations/events/event-list.ts';
 import { lineText } from '../topics/wording/line.ts';
 import { newWorld, type World } from '../state/world.ts';
@@ -57,7 +57,7 @@ describe.each([1, 2, 3, 4])('seed %d', (seed) => {
     disks: 0,
     wrongDisks: [] as string[],
   };
-  const fates = { delivered: 0, lost: 0, wrong: [] as string[] };
+  const outcomes = { delivered: 0, lost: 0, wrong: [] as string[] };
   let world: World;
 
   beforeAll(async () => {
@@ -80,12 +80,12 @@ describe.each([1, 2, 3, 4])('seed %d', (seed) => {
       if (event.type !== 'network/delivered' && event.type !== 'network/lost') return;
       const flight = flightById(before, `${event.sent.node}#${event.sent.n}`);
       const arrives = event.type === 'network/delivered';
-      fates[arrives ? 'delivered' : 'lost'] += 1;
-      if (flight === undefined) fates.wrong.push('unknown');
+      outcomes[arrives ? 'delivered' : 'lost'] += 1;
+      if (flight === undefined) outcomes.wrong.push('unknown');
       else if (arrives && (flight.doomed !== null || flight.arrivesAt !== at))
-        fates.wrong.push(flight.id);
+        outcomes.wrong.push(flight.id);
       else if (!arrives && event.reason !== 'cut' && flight.doomed?.reason !== event.reason)
-        fates.wrong.push(flight.id);
+        outcomes.wrong.push(flight.id);
     });
   });
 
@@ -100,8 +100,8 @@ describe.each([1, 2, 3, 4])('seed %d', (seed) => {
   });
 
   test('a message that is not doomed arrives when it was said to, and a doomed one does not', () => {
-    expect(fates.wrong).toEqual([]);
-    expect(fates.lost).toBeGreaterThan(10);
+    expect(outcomes.wrong).toEqual([]);
+    expect(outcomes.lost).toBeGreaterThan(10);
   });
 
   test('what the client was told is what the world holds, unless it was overwritten since', () => {

@@ -5,27 +5,33 @@ import { countWhile } from '../../base/sorted.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { covers } from '../../tikv/raftstore/merge.ts';
 import type { Bounds } from '../../tikv/raftstore/region.ts';
-import { own, type Own } from '../state/copy-on-write.ts';
+import { own, type Writable } from '../state/copy-on-write.ts';
 import { KEYS_KEPT, type KeyVersions, type Transactions } from '../state/mvcc.ts';
 import type { Replica } from '../state/raft.ts';
-import { pageOf, TXN_KEYS, type RawRow, type Row, type Stored } from '../state/stored.ts';
+import {
+  pageOf,
+  TXN_KEYS,
+  type RawRow,
+  type StoredRow,
+  type AppliedData,
+} from '../state/stored.ts';
 import type { World } from '../state/world.ts';
-import { removeRow, rowOf, setRow } from './keyed-rows.ts';
+import { removeRow, rowByKey, setRow } from './keyed-rows.ts';
 
 const PAGE_MAX = 64;
 
 /** Between these two counts, a store keeps its changes for `CHANGES_TTL`. */
 const CHANGES_MIN = 128;
 const CHANGES_MAX = 4096;
-const CHANGES_LAST: Micros = 2_000_000;
+const CHANGES_TTL: Micros = 2_000_000;
 
-export function ownStored(world: World, store: NodeId): Own<Stored> {
+export function ownStored(world: World, store: NodeId): Writable<AppliedData> {
   const all = own(world, world, 'stored');
   all[store] ??= { raw: [], changes: [], forgotten: {}, gaps: [] };
   return own(world, all, store);
 }
 
-export const ownVersions = (world: World): Own<Transactions['versions']> =>
+export const ownVersions = (world: World): Writable<Transactions['versions']> =>
   own(world, own(world, world, 'transactions'), 'versions');
 
 /** Region 0 marks the row of a key that the store does not have. */
@@ -48,15 +54,15 @@ export function addGap(world: World, store: NodeId, gap: Bounds): void {
 }
 
 /** Stores the row, and returns the one that it replaces. */
-export const storeRow = (world: World, store: NodeId, row: Row): Row =>
+export const storeRow = (world: World, store: NodeId, row: StoredRow): StoredRow =>
   'lock' in row ? storeVersions(world, store, row) : storeRaw(world, store, row);
 
 /** If there are too many keys, the least recently changed one is dropped. */
-function storeVersions(world: World, store: NodeId, row: KeyVersions): Row {
+function storeVersions(world: World, store: NodeId, row: KeyVersions): StoredRow {
   const all = ownVersions(world);
   all[store] ??= [];
   const rows = own(world, all, store);
-  const old = rowOf(rows, row.key);
+  const old = rowByKey(rows, row.key);
   if (old !== undefined) removeRow(rows, old);
   if (row.region !== 0) setRow(rows, row);
   if (rows.length > KEYS_KEPT) {
@@ -66,7 +72,7 @@ function storeVersions(world: World, store: NodeId, row: KeyVersions): Row {
   return old ?? noVersions(row.key);
 }
 
-function storeRaw(world: World, store: NodeId, row: RawRow): Row {
+function storeRaw(world: World, store: NodeId, row: RawRow): StoredRow {
   const { key } = row;
   const pages = own(world, ownStored(world, store), 'raw');
   const number = pageOf(pages, key);
@@ -85,7 +91,7 @@ export function noteChange(
   world: World,
   replica: Replica | undefined,
   index: number,
-  before: Row,
+  before: StoredRow,
 ): void {
   if (!replica?.described) return;
   const { store, described: region, peer } = replica;
@@ -93,12 +99,12 @@ export function noteChange(
   const changes = own(world, stored, 'changes');
   const count = changes.push({ region, peer, index, at: world.at, before });
   const half = count >> 1;
-  if (count < (changes[half]!.at < world.at - CHANGES_LAST ? CHANGES_MIN : CHANGES_MAX)) return;
+  if (count < (changes[half]!.at < world.at - CHANGES_TTL ? CHANGES_MIN : CHANGES_MAX)) return;
   const forgotten = own(world, stored, 'forgotten');
   for (const each of changes.splice(0, half))
     if (each.peer === (world.replicas[store]?.[each.region.id] ?? each).peer)
       forgotten[each.region.id] = each.index;
 }
 
-export const changeRow = (world: World, replica: Replica, index: number, row: Row): void =>
+export const changeRow = (world: World, replica: Replica, index: number, row: StoredRow): void =>
   noteChange(world, replica, index, storeRow(world, replica.store, row));

@@ -1,7 +1,11 @@
 // The journal does not list a snapshot's versions, so a store gets those that the leader had when it made the snapshot.
 
 import { beforeEach, expect, test } from 'vitest';
-import { regionOf, HandJournal, type RegionSpec } from '../../testing/fixtures/hand-journal.ts';
+import {
+  regionFromSpec,
+  HandJournal,
+  type RegionSpec,
+} from '../../testing/fixtures/hand-journal.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 import { worldOf } from '../../testing/fixtures/world-of.ts';
@@ -16,9 +20,9 @@ const SPEC: RegionSpec = {
   term: 6,
   last: 9,
 };
-const WHOLE = regionOf(SPEC);
-const LEFT = regionOf({ ...SPEC, id: 2, to: 'm', version: 5 });
-const RIGHT = regionOf({ ...SPEC, from: 'm', version: 5 });
+const WHOLE = regionFromSpec(SPEC);
+const LEFT = regionFromSpec({ ...SPEC, id: 2, to: 'm', version: 5 });
+const RIGHT = regionFromSpec({ ...SPEC, from: 'm', version: 5 });
 
 let journal: HandJournal;
 beforeEach(() => {

@@ -7,11 +7,11 @@ import type { Load } from '../../tikv/client/load.ts';
 import type { ClientOutcome } from '../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
-import type { GivenCommand } from './acts.ts';
+import type { IssuedCommand } from './acts.ts';
 import type { Operation } from './clients.ts';
 
 /** The kinds of events that one sentence describes fully. Events with the same topic share an explanation. */
-export type Topic =
+export type ActivityTopic =
   | 'kill'
   | 'kill-client'
   | 'pause'
@@ -40,10 +40,10 @@ export type EndedOperation = Pick<
 > & { readonly outcome: ClientOutcome };
 
 /** The data for an event that one sentence describes fully. */
-export type Single =
+export type SingleEvent =
   | {
       readonly type: 'command';
-      readonly given: GivenCommand;
+      readonly given: IssuedCommand;
       /** The command stopped PD's leader, or the leader of the only Region. */
       readonly hitsLeader: boolean;
       /** The traffic that ran before the command. */
@@ -66,7 +66,7 @@ export type Single =
   | { readonly type: 'store-down'; readonly store: NodeId }
   | { readonly type: 'store-empty'; readonly store: NodeId };
 
-export interface LeaderGap {
+export interface LeaderlessPeriod {
   readonly region: RegionId;
   readonly from: Micros;
   readonly to: Micros;
@@ -81,12 +81,12 @@ export interface CatchUp {
 }
 
 /** A store that has come back, and the entry of each Region that it has yet to apply. */
-export interface Returning extends CatchUp {
+export interface ReturningStore extends CatchUp {
   readonly lacks: readonly { readonly region: RegionId; readonly index: number }[];
 }
 
 /** Clients' writes that a leader logged from `index` on, and that its successor does not have. */
-export interface Stranded {
+export interface StrandedWrites {
   readonly store: NodeId;
   readonly region: RegionId;
   readonly term: number;
@@ -115,7 +115,7 @@ export type ActivityFacts =
       readonly client: NodeId;
       readonly keys: readonly Bytes[];
     }
-  | ({ readonly type: 'discarded' } & Stranded)
+  | ({ readonly type: 'discarded' } & StrandedWrites)
   | ({ readonly type: 'caught-up' } & CatchUp)
   | {
       readonly type: 'locked';
@@ -131,7 +131,7 @@ export type ActivityFacts =
       readonly key: Bytes;
       readonly status: 'committed' | 'rolled-back' | 'pushed';
     }
-  | { readonly type: 'single'; readonly topic: Topic; readonly single: Single }
+  | { readonly type: 'single'; readonly topic: ActivityTopic; readonly single: SingleEvent }
   | {
       readonly type: 'elections';
       readonly regions: readonly RegionId[];
@@ -140,7 +140,7 @@ export type ActivityFacts =
       readonly store: NodeId;
       readonly term: number;
       /** The longest time that one of the Regions had no working leader. */
-      readonly gap?: LeaderGap;
+      readonly gap?: LeaderlessPeriod;
       /** The cluster had only this Region, so it needs no name. */
       readonly isOnlyRegion: boolean;
     }

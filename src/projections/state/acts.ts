@@ -8,7 +8,7 @@ import type { WithPds } from './format.ts';
 import type { Flight } from './messages.ts';
 
 /** A node's role at the time a command stopped it. */
-export type Standing =
+export type StoppedRole =
   | { readonly type: 'leader'; readonly term: number }
   | { readonly type: 'pd-leader' | 'paused' | 'candidate' };
 
@@ -16,20 +16,20 @@ export type Standing =
 export interface Circumstances extends WithPds {
   /** The member that was serving as PD. */
   readonly pd: NodeId;
-  readonly standing: Standing | null;
+  readonly standing: StoppedRole | null;
   /** The message that the command names, if it was still known. */
   readonly flight: Pick<Flight, 'from' | 'to' | 'message'> | null;
   /** The command restores its links to their normal latency. */
   readonly restoresLinks?: true;
 }
 
-export interface GivenCommand extends Circumstances {
+export interface IssuedCommand extends Circumstances {
   readonly command: Command;
   /** Loom issued the command to prepare for an action, regardless of who requested that action. */
   readonly isSetup?: true;
 }
 
-export type Act =
-  | { readonly type: 'command'; readonly given: GivenCommand }
+export type RecordedAct =
+  | { readonly type: 'command'; readonly given: IssuedCommand }
   /** PD planned an operator, perhaps because somebody asked for it. */
   | { readonly type: 'operator'; readonly plan: OperatorPlan };

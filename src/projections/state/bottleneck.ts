@@ -6,7 +6,7 @@ import type { LoadWait } from './traffic.ts';
 /** The CPU utilization at which a store counts as saturated. */
 export const FULL = 0.9;
 
-export type Limit = Readonly<
+export type RateLimit = Readonly<
   /** No load runs, too little time has passed since the last change, or nothing limits the loads. */
   | { type: 'stopped' | 'measuring' | 'keeps-up' }
   /**
@@ -63,7 +63,7 @@ export interface WaitShare extends Omit<LoadWait, 'weight'> {
 /**
  * A measurement of the traffic. Rates are per second, averaged over a window that is `seconds` long and ends at `at`.
  */
-export interface Reading {
+export interface TrafficReading {
   readonly at: Micros;
   readonly seconds: number;
   readonly wanted: number;
@@ -90,10 +90,11 @@ export interface Reading {
 }
 
 /** The calls per second that missed their deadline. A client and a store may both notice the same one. */
-export const lateRate = ({ timedOut, expired }: Reading): number => Math.max(timedOut, expired);
+export const lateRate = ({ timedOut, expired }: TrafficReading): number =>
+  Math.max(timedOut, expired);
 
-export interface Bottleneck extends Reading {
-  readonly limit: Limit;
+export interface Bottleneck extends TrafficReading {
+  readonly limit: RateLimit;
 }
 
 /** The state that carries over from one second's diagnosis to the next. It is replaced, never mutated. */

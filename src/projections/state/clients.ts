@@ -12,12 +12,12 @@ import type { RegionError } from '../../tikv/raftstore/message.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 import type { TxnRequest } from '../../tikv/txn/request.ts';
 import type { ReplicaState } from './raft.ts';
-import type { Reading } from './reading.ts';
+import type { ReadDetails } from './read-details.ts';
 
 export interface ClientState {
   readonly node: NodeId;
   /** The client's Region cache, which may be stale. */
-  readonly cache: Readonly<Record<RegionId, CachedRegion>>;
+  readonly cache: Readonly<Record<RegionId, ClientCacheEntry>>;
   /** When PD last answered one of the client's Region lookups since the client started. */
   readonly askedPdAt?: Micros | null;
   /** Operations that have not ended, oldest first. */
@@ -30,18 +30,18 @@ export interface ClientState {
   readonly trap: CommitStep | null;
   /** The operations that have chosen a store at this instant. Their calls go out in this order. */
   readonly routed?: { readonly at: Micros; readonly ops: readonly number[] };
-  readonly pending?: Pending;
+  readonly pending?: PendingWork;
 }
 
 /**
  * The calls, backoffs and locks that a client's transactions wait for, even after their operations have ended. Loads and
  * heartbeats are excluded.
  */
-export interface Pending {
+export interface PendingWork {
   readonly calls: readonly PendingCall[];
   /** The end time of each backoff, except those caused by a lock. */
   readonly backoffs: readonly { readonly op: number; readonly until: Micros }[];
-  readonly locks: readonly LockInWay[];
+  readonly locks: readonly BlockingLock[];
   /** The operation that took the last step, and when. A Region lookup names no operation, so it is matched by time. */
   readonly active: { readonly op: number; readonly at: Micros } | null;
 }
@@ -57,7 +57,7 @@ export interface PendingCall {
 }
 
 /** Another transaction's lock that an open operation has encountered. */
-export interface LockInWay {
+export interface BlockingLock {
   readonly key: Bytes;
   readonly lockTs: number;
   /** The latest call that encountered the lock. */
@@ -68,7 +68,7 @@ export interface LockInWay {
   readonly queuedAt: Micros | null;
 }
 
-export interface CachedRegion {
+export interface ClientCacheEntry {
   readonly region: Region;
   readonly leader: NodeId | null;
   readonly since: Micros;
@@ -78,7 +78,7 @@ export interface CachedRegion {
 export type UnseenPair = readonly [key: Bytes, value: Bytes];
 
 /** Records that a read, or part of one, was served by a different store or path than the request named. */
-export interface Fallback {
+export interface ReadFallback {
   readonly store: NodeId;
   readonly region: RegionId;
   /** The store that was meant to serve it. */
@@ -119,7 +119,7 @@ export interface ReadCall {
 }
 
 /** A cause of an operation's outcome that the client could not see. */
-export type Setback =
+export type HiddenCause =
   /** An unsafe recovery lost one of the transaction's locks, or the last write to a key that the operation read. */
   | { readonly type: 'lost-lock' | 'lost-write'; readonly key: Bytes; readonly loss: LostEntry }
   /** Its Region was in an unsafe recovery. `hasFailed`: that recovery ended without giving the Region a leader. */
@@ -134,7 +134,7 @@ export interface LostEntry {
 }
 
 /** One call of an operation: where the client's cache routed it, and how it ended. */
-export interface Try {
+export interface CallAttempt {
   readonly call: number;
   readonly store: NodeId;
   readonly region: RegionId;
@@ -183,7 +183,7 @@ export interface Operation {
   /** The start timestamp of the statement's transaction, once the statement has started running. */
   readonly txnTs?: number;
   /** Set for a successful transactional read. */
-  readonly reading?: Reading;
+  readonly reading?: ReadDetails;
   /** The Region and store to which the operation was last sent. */
   readonly region: RegionId | null;
   readonly to: NodeId | null;
@@ -192,7 +192,7 @@ export interface Operation {
   /** The numbers of the latest calls. A call is one request to a store and its response. */
   readonly calls: readonly number[];
   /** The latest calls, oldest first. */
-  readonly tries?: readonly Try[];
+  readonly tries?: readonly CallAttempt[];
   /** The progress of the latest call. Only operations of raw loads have this. */
   readonly progress?: CallProgress;
   /** The latest call to PD, unless the operation has chosen a store since. */
@@ -206,7 +206,7 @@ export interface Operation {
   readonly reads?: readonly ReadCall[];
   /** For a successful read, the calls whose responses it used. */
   readonly used?: readonly ReadCall[];
-  readonly fallback?: Fallback;
+  readonly fallback?: ReadFallback;
   /** For a scan, the Regions that have served part of it, in order. */
   readonly scanned?: readonly RegionId[];
   /** The backoff before the next retry: its reason, start and end. */
@@ -225,7 +225,7 @@ export interface Operation {
   /** The operation wrote a key that its pessimistic transaction had locked, but the lock was gone. */
   readonly isLockLost?: boolean;
   /** Known only after the operation has ended. */
-  readonly setback?: Setback | null;
+  readonly setback?: HiddenCause | null;
   /** The client lost power before the operation ended, so nothing is waiting for it anymore. */
   readonly abandoned: boolean;
 }

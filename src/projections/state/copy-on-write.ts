@@ -9,7 +9,7 @@ import type { Replica } from './raft.ts';
 import type { World } from './world.ts';
 
 /** A part of a world that a fold may mutate, one level deep. Each nested part must be obtained with `own` first. */
-export type Own<T> = T extends readonly (infer Each)[]
+export type Writable<T> = T extends readonly (infer Each)[]
   ? Each[]
   : { -readonly [K in keyof T]: T[K] };
 
@@ -41,10 +41,10 @@ export function own<Parent extends object, Name extends keyof Parent>(
   world: World,
   parent: Parent,
   name: Name,
-): Own<Parent[Name]> {
+): Writable<Parent[Name]> {
   let part = parent[name] as Parent[Name] & object;
   if (!owns(world, part)) parent[name] = part = ownCopy(world, part);
-  return part as Own<Parent[Name]>;
+  return part as Writable<Parent[Name]>;
 }
 
 /** Like `own`, but for an entry of a list or record, which may be missing. */
@@ -52,20 +52,20 @@ export function ownEntry<Entry extends object>(
   world: World,
   parent: Record<string | number, Entry> | Entry[],
   key: string | number,
-): Own<Entry> | undefined {
+): Writable<Entry> | undefined {
   const entries = parent as Record<string | number, Entry | undefined>;
   const part = entries[key];
-  if (part === undefined || owns(world, part)) return part as Own<Entry> | undefined;
-  return (entries[key] = ownCopy(world, part)) as Own<Entry>;
+  if (part === undefined || owns(world, part)) return part as Writable<Entry> | undefined;
+  return (entries[key] = ownCopy(world, part)) as Writable<Entry>;
 }
 
-export function ownNode(world: World, id: NodeId): Own<NodeState> | undefined {
+export function ownNode(world: World, id: NodeId): Writable<NodeState> | undefined {
   const known = world.nodes[id];
   if (known === undefined || owns(world, known)) return known;
   return ownEntry(world, own(world, world, 'nodes'), id);
 }
 
-export const ownClient = (world: World, id: NodeId): Own<ClientState> | undefined =>
+export const ownClient = (world: World, id: NodeId): Writable<ClientState> | undefined =>
   ownEntry(world, own(world, world, 'clients'), id);
 
 /** Returns a replica for mutation. */
@@ -73,7 +73,7 @@ export function ownReplica(
   world: World,
   store: NodeId,
   region: RegionId,
-): Own<Replica> | undefined {
+): Writable<Replica> | undefined {
   const known = world.replicas[store]?.[region];
   if (known === undefined || owns(world, known)) return known;
   const ofStore = ownEntry(world, own(world, world, 'replicas'), store);
@@ -81,7 +81,7 @@ export function ownReplica(
 }
 
 /** Returns all of a store's replicas for mutation. */
-export function ownReplicas(world: World, store: NodeId): Own<Replica>[] {
+export function ownReplicas(world: World, store: NodeId): Writable<Replica>[] {
   return Object.values(world.replicas[store] ?? {})
     .map(({ region }) => ownReplica(world, store, region))
     .filter((replica) => replica !== undefined);

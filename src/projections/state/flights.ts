@@ -13,7 +13,7 @@ type Groups = Map<number | null, Flight[]>;
 const isRaft = (flight: Flight): boolean => flight.message.type === 'raft';
 
 /** The categories of flights that views count. */
-const SORTS = {
+const CATEGORIES = {
   raft: isRaft,
   pd: ({ kind }) => kind === 'pd',
   held: ({ heldAt }) => heldAt !== null,
@@ -23,7 +23,7 @@ const SORTS = {
 } satisfies Record<string, (flight: Flight) => boolean>;
 
 /** An index of the flights by the number of the record that sent them, and by Region. Each group is oldest first. */
-interface Register {
+interface FlightIndex {
   readonly byNumber: Groups;
   readonly byRegion: Groups;
   /** Counts for only those categories that have been queried. */
@@ -31,10 +31,10 @@ interface Register {
 }
 
 /** Up to this many flights, a linear search is faster than maintaining an index. */
-const FEW = 128;
+const INDEX_THRESHOLD = 128;
 
 /** An index is built on the first query of a long list. It is derived from the list, so it can be dropped at any time. */
-const registers = new WeakMap<World['flights'], Register>();
+const indexes = new WeakMap<World['flights'], FlightIndex>();
 
 function join(groups: Groups, key: number | null, flight: Flight): void {
   groups.set(key, pushed(groups.get(key) ?? NONE, flight));
@@ -46,44 +46,48 @@ function leave(groups: Groups, key: number | null, flight: Flight): void {
   else group.splice(group.indexOf(flight), 1);
 }
 
-function note(register: Register | undefined, change: typeof join, flight: Flight): void {
-  if (register === undefined) return;
-  change(register.byNumber, flight.sent.n, flight);
-  change(register.byRegion, flight.region, flight);
-  tally(register, flight, change === join ? 1 : -1);
+function updateIndex(index: FlightIndex | undefined, change: typeof join, flight: Flight): void {
+  if (index === undefined) return;
+  change(index.byNumber, flight.sent.n, flight);
+  change(index.byRegion, flight.region, flight);
+  tally(index, flight, change === join ? 1 : -1);
 }
 
-function tally(register: Register | undefined, flight: Flight, by: 1 | -1): void {
-  for (const each of register?.tallies ?? NONE) if (each.is(flight)) each.count += by;
+function tally(index: FlightIndex | undefined, flight: Flight, by: 1 | -1): void {
+  for (const each of index?.tallies ?? NONE) if (each.is(flight)) each.count += by;
 }
 
-function registerOf(flights: World['flights']): Register {
-  let register = registers.get(flights);
-  if (register === undefined) {
-    registers.set(flights, (register = { byNumber: new Map(), byRegion: new Map(), tallies: [] }));
-    for (const flight of flights) note(register, join, flight);
+function indexFor(flights: World['flights']): FlightIndex {
+  let index = indexes.get(flights);
+  if (index === undefined) {
+    indexes.set(flights, (index = { byNumber: new Map(), byRegion: new Map(), tallies: [] }));
+    for (const flight of flights) updateIndex(index, join, flight);
   }
-  return register;
+  return index;
 }
 
 /** Returns a short list that contains all the flights of this group, and possibly others. */
-function among({ flights }: World, by: 'byNumber' | 'byRegion', key: number): readonly Flight[] {
-  return flights.length <= FEW ? flights : (registerOf(flights)[by].get(key) ?? NONE);
+function candidates(
+  { flights }: World,
+  by: 'byNumber' | 'byRegion',
+  key: number,
+): readonly Flight[] {
+  return flights.length <= INDEX_THRESHOLD ? flights : (indexFor(flights)[by].get(key) ?? NONE);
 }
 
 /** Returns the world's flights for mutation. If the list is copied, its index moves to the copy. */
 function ownFlights(world: World): Flight[] {
   const before = world.flights;
   const flights = own(world, world, 'flights');
-  const register = flights === before ? undefined : registers.get(before);
-  if (register !== undefined) registers.set(flights, register).delete(before);
+  const index = flights === before ? undefined : indexes.get(before);
+  if (index !== undefined) indexes.set(flights, index).delete(before);
   return flights;
 }
 
 export function addFlight(world: World, flight: Flight): void {
   const flights = ownFlights(world);
   flights.push(flight);
-  note(registers.get(flights), join, flight);
+  updateIndex(indexes.get(flights), join, flight);
 }
 
 /** Replaces the flight with the same `id`, or adds the flight if there is none. */
@@ -91,15 +95,11 @@ export function putFlight(world: World, flight: Flight): void {
   const old = copiesOf(world, flight.sent).find(({ id }) => id === flight.id);
   if (old === undefined) return addFlight(world, flight);
   const flights = ownFlights(world);
-  const register = registers.get(flights);
-  for (const list of [
-    flights,
-    register?.byNumber.get(old.sent.n),
-    register?.byRegion.get(old.region),
-  ])
+  const index = indexes.get(flights);
+  for (const list of [flights, index?.byNumber.get(old.sent.n), index?.byRegion.get(old.region)])
     if (list !== undefined) list[list.indexOf(old)] = flight;
-  tally(register, old, -1);
-  tally(register, flight, 1);
+  tally(index, old, -1);
+  tally(index, flight, 1);
 }
 
 export function endFlight(world: World, flight: Flight): void {
@@ -107,12 +107,12 @@ export function endFlight(world: World, flight: Flight): void {
   // Usually the oldest ends first, and `shift` does not move the others.
   if (flights[0] === flight) flights.shift();
   else flights.splice(flights.indexOf(flight), 1);
-  note(registers.get(flights), leave, flight);
+  updateIndex(indexes.get(flights), leave, flight);
 }
 
 /** Returns every in-flight copy of a message, the original first. */
 export const copiesOf = (world: World, record: RecordId): Flight[] =>
-  among(world, 'byNumber', record.n)
+  candidates(world, 'byNumber', record.n)
     .filter(({ sent }) => sameId(sent, record))
     .toSorted((a, b) => (a.id < b.id ? -1 : 1));
 
@@ -121,19 +121,21 @@ export const flightById = (world: World, id: string): Flight | undefined =>
 
 /** Returns the original message, not a duplicate. */
 export const flightSentBy = (world: World, record: RecordId): Flight | undefined =>
-  among(world, 'byNumber', record.n).find(
+  candidates(world, 'byNumber', record.n).find(
     ({ sent, twinOf }) => sameId(sent, record) && twinOf === null,
   );
 
 /** Returns a Region's in-flight Raft messages, oldest first. */
 export const raftFlightsOf = (world: World, region: RegionId): readonly Flight[] =>
-  among(world, 'byRegion', region).filter((flight) => flight.region === region && isRaft(flight));
+  candidates(world, 'byRegion', region).filter(
+    (flight) => flight.region === region && isRaft(flight),
+  );
 
 /** Counts the in-flight messages of a category across all Regions. */
-export function flightCount({ flights }: World, sort: keyof typeof SORTS): number {
-  const is = SORTS[sort];
-  if (flights.length <= FEW) return flights.filter(is).length;
-  const { tallies } = registerOf(flights);
+export function flightCount({ flights }: World, category: keyof typeof CATEGORIES): number {
+  const is = CATEGORIES[category];
+  if (flights.length <= INDEX_THRESHOLD) return flights.filter(is).length;
+  const { tallies } = indexFor(flights);
   let found = tallies.find((each) => each.is === is);
   if (found === undefined) tallies.push((found = { is, count: flights.filter(is).length }));
   return found.count;

@@ -135,5 +135,5 @@ export function percent(perMillion: number): string {
 }
 
 /** Appends a period, unless the text already ends in sentence punctuation. */
-export const withStop = (text: string): string =>
+export const withPeriod = (text: string): string =>
   /[.?!。？！]$/.test(text) ? text : t('{text}.', { text });

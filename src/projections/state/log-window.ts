@@ -2,7 +2,7 @@
 // compaction.
 
 import type { Micros } from '../../tikv/ids.ts';
-import { own, type Own } from './copy-on-write.ts';
+import { own, type Writable } from './copy-on-write.ts';
 import { LOG_WINDOW, type LogEntry, type LogWindow } from './raft.ts';
 import type { World } from './world.ts';
 
@@ -19,7 +19,11 @@ export const entryAt = (log: LogWindow, index: number): LogEntry | null =>
   log.entries[index - log.firstKept] ?? null;
 
 /** Appends entries in order. A conflicting entry replaces the existing one at its index and everything after it. */
-export function takeEntries(world: World, log: Own<LogWindow>, entries: readonly LogEntry[]): void {
+export function appendEntries(
+  world: World,
+  log: Writable<LogWindow>,
+  entries: readonly LogEntry[],
+): void {
   const kept = own(world, log, 'entries');
   for (const entry of entries) {
     const place = entry.index - log.firstKept;
@@ -38,17 +42,21 @@ export function takeEntries(world: World, log: Own<LogWindow>, entries: readonly
 }
 
 /** Fills in the content of entries, which is reported after the entries themselves. Unknown entries are appended. */
-export function fillEntries(world: World, log: Own<LogWindow>, entries: readonly LogEntry[]): void {
+export function fillEntries(
+  world: World,
+  log: Writable<LogWindow>,
+  entries: readonly LogEntry[],
+): void {
   const kept = own(world, log, 'entries');
   for (const entry of entries) {
     const known = entryAt(log, entry.index);
     if (known?.term === entry.term) kept[entry.index - log.firstKept] = entry;
-    else takeEntries(world, log, [entry]);
+    else appendEntries(world, log, [entry]);
   }
 }
 
 /** Removes all entries from `from` onward after a conflict. */
-export function truncateLog(log: Own<LogWindow>, from: number, at: Micros): void {
+export function truncateLog(log: Writable<LogWindow>, from: number, at: Micros): void {
   if (from > log.lastIndex) return;
   const place = Math.max(0, from - log.firstKept);
   log.removed = { at, from, entries: log.entries.slice(place) };
@@ -58,7 +66,7 @@ export function truncateLog(log: Own<LogWindow>, from: number, at: Micros): void
 }
 
 /** Discards the entries before `firstIndex`. */
-export function compactLog(log: Own<LogWindow>, firstIndex: number): void {
+export function compactLog(log: Writable<LogWindow>, firstIndex: number): void {
   log.firstIndex = firstIndex;
   if (log.firstKept >= firstIndex) return;
   log.entries = log.entries.slice(firstIndex - log.firstKept);

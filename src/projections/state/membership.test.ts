@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { decides, majoritiesOf, membersOf } from './membership.ts';
-import { leaderOf } from '../topics/cluster/questions.ts';
+import { isQuorum, majoritiesOf, membersOf } from './membership.ts';
+import { leaderOf } from '../topics/cluster/selectors.ts';
 import { labOf } from '../../testing/harness/drivers/lab-of.ts';
 
 const region = (
@@ -17,8 +17,8 @@ describe('who decides', () => {
   test('learners do not', () => {
     const members = membersOf(region({ 1: 'Voter', 2: 'Voter', 3: 'Voter', 4: 'Learner' }));
     expect(majoritiesOf(members)).toEqual([{ side: 'only', voters: [1, 2, 3], needed: 2 }]);
-    expect(decides(members, (peer) => peer >= 3)).toBe(false);
-    expect(decides(members, (peer) => peer <= 2)).toBe(true);
+    expect(isQuorum(members, (peer) => peer >= 3)).toBe(false);
+    expect(isQuorum(members, (peer) => peer <= 2)).toBe(true);
   });
 
   test('while it is joint, a majority of the old and one of the new', () => {
@@ -35,9 +35,9 @@ describe('who decides', () => {
       { side: 'old', voters: [1, 2, 3], needed: 2 },
       { side: 'new', voters: [2, 3, 4, 5], needed: 3 },
     ]);
-    expect(decides(members, (peer) => [1, 2].includes(peer))).toBe(false);
-    expect(decides(members, (peer) => [2, 4, 5].includes(peer))).toBe(false);
-    expect(decides(members, (peer) => [2, 3, 5].includes(peer))).toBe(true);
+    expect(isQuorum(members, (peer) => [1, 2].includes(peer))).toBe(false);
+    expect(isQuorum(members, (peer) => [2, 4, 5].includes(peer))).toBe(false);
+    expect(isQuorum(members, (peer) => [2, 3, 5].includes(peer))).toBe(true);
   });
 });
 

@@ -5,7 +5,7 @@ import type { PeerId } from '../../tikv/ids.ts';
 import type { ConfState } from '../../tikv/raft/message.ts';
 import type { PeerRole, Region } from '../../tikv/raftstore/region.ts';
 
-export interface Membership {
+export interface RegionMembers {
   /** The voters, or the new voters in a joint configuration. */
   incoming: PeerId[];
   /** The old voters. Empty unless the configuration is joint. */
@@ -23,14 +23,14 @@ export interface Majority {
   readonly needed: number;
 }
 
-export const noMembers = (): Membership => ({
+export const noMembers = (): RegionMembers => ({
   incoming: [],
   outgoing: [],
   learners: [],
   demoting: [],
 });
 
-export const membersFrom = (conf: ConfState): Membership => ({
+export const membersFrom = (conf: ConfState): RegionMembers => ({
   incoming: [...conf.voters],
   outgoing: [...conf.votersOutgoing],
   learners: [...conf.learners],
@@ -38,7 +38,7 @@ export const membersFrom = (conf: ConfState): Membership => ({
 });
 
 /** Derives the membership from the roles of the Region's peers. */
-export function membersOf(region: Region): Membership {
+export function membersOf(region: Region): RegionMembers {
   const of = (...roles: PeerRole[]): PeerId[] =>
     region.peers.filter(({ role }) => roles.includes(role)).map(({ id }) => id);
   const changing = of('IncomingVoter', 'DemotingVoter').length > 0;
@@ -50,7 +50,7 @@ export function membersOf(region: Region): Membership {
   };
 }
 
-export const isJoint = (members: Membership): boolean => members.outgoing.length > 0;
+export const isJoint = (members: RegionMembers): boolean => members.outgoing.length > 0;
 
 const majority = (side: Majority['side'], voters: readonly PeerId[]): Majority => ({
   side,
@@ -59,18 +59,18 @@ const majority = (side: Majority['side'], voters: readonly PeerId[]): Majority =
 });
 
 /** Returns the sets that must agree: a single set, or both the old and the new one. */
-export const majoritiesOf = (members: Membership): Majority[] =>
+export const majoritiesOf = (members: RegionMembers): Majority[] =>
   isJoint(members)
     ? [majority('old', members.outgoing), majority('new', members.incoming)]
     : [majority('only', members.incoming)];
 
 /** Returns all voters in either set. */
-export const votersIn = ({ incoming, outgoing }: Membership): PeerId[] => [
+export const votersIn = ({ incoming, outgoing }: RegionMembers): PeerId[] => [
   ...new Set([...outgoing, ...incoming]),
 ];
 
 /** Whether the peers that satisfy `has` form a majority of every set. */
-export const decides = (members: Membership, has: (peer: PeerId) => boolean): boolean =>
+export const isQuorum = (members: RegionMembers, has: (peer: PeerId) => boolean): boolean =>
   majoritiesOf(members).every(
     ({ voters, needed }) => voters.length > 0 && voters.filter(has).length >= needed,
   );

@@ -3,7 +3,7 @@
 import type { LossReason } from '../../sim/event.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { RecordId } from '../../sim/record.ts';
-import type { Message } from '../../tikv/node/message.ts';
+import type { NodeMessage } from '../../tikv/node/message.ts';
 
 /** The kinds of messages. Each is drawn with its own shape. */
 export type MessageKind =
@@ -46,7 +46,7 @@ export interface Flight {
   readonly sign: '+' | '−' | null;
   readonly sentAt: Micros;
   /** The point from which the message's motion continues: where it was sent, or where the user last moved it. */
-  readonly leg: Leg;
+  readonly leg: FlightLeg;
   /** For a duplicate, the id of the original flight. */
   readonly twinOf: string | null;
   /** Null while the message is held, or if it was lost from the start, in which case it travels until `lostAt`. */
@@ -57,24 +57,24 @@ export interface Flight {
   /** When the user started holding the message in place. */
   readonly heldAt: Micros | null;
   /** Why the message will be lost, once that is known. `receiver-down` is only a forecast, which a timely restart cancels. */
-  readonly doomed: Doom | null;
+  readonly doomed: PendingLoss | null;
   /** The message's content, for the inspector. */
-  readonly message: Message;
+  readonly message: NodeMessage;
 }
 
-export interface Leg {
+export interface FlightLeg {
   readonly at: Micros;
   /** The fraction of the distance already covered, in millionths. */
   readonly done: number;
 }
 
-export interface Doom {
+export interface PendingLoss {
   readonly reason: LossReason;
   readonly since: Micros;
 }
 
 /** A lost message, kept for a while so that the picture can show where it was lost. */
-export interface Loss {
+export interface LostMessage {
   readonly flight: Flight;
   readonly at: Micros;
   readonly reason: LossReason;

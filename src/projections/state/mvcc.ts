@@ -10,7 +10,7 @@ import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import type { CommitPath, MoveRequest } from '../../tikv/client/request.ts';
 import type { PlainTs } from '../../tikv/mvcc/timestamp.ts';
 import type { RegionTxnEvent } from '../../tikv/txn/message.ts';
-import type { Logged } from './txn-log.ts';
+import type { TxnLogEntry } from './txn-log.ts';
 
 type Written<Type extends RegionTxnEvent['type']> = Omit<
   Extract<RegionTxnEvent, { type: Type }>,
@@ -44,7 +44,7 @@ export interface CollectedVersion {
 }
 
 /** Whether the key has neither versions nor a lock. */
-export const isBare = ({ lock, writes, dropped }: KeyVersions): boolean =>
+export const isEmptyKey = ({ lock, writes, dropped }: KeyVersions): boolean =>
   lock === null && writes.length === 0 && dropped === 0;
 
 /** A Put or a Delete. The other records of WRITE only mark a rollback, or a lock that changed nothing. */
@@ -82,7 +82,7 @@ export type TxnPhase =
   /** Its client lost power: the next client that runs into its locks settles it. */
   | 'abandoned';
 
-export interface Transaction {
+export interface TrackedTxn {
   readonly name: string;
   readonly client: NodeId;
   readonly startTs: number;
@@ -97,7 +97,7 @@ export interface Transaction {
   /** The reads that stores have answered, oldest first. */
   readonly reads: readonly TxnRead[];
   /** The time and keys of each lock request, whether from a statement or from the commit. */
-  readonly asked: readonly TxnAsked[];
+  readonly asked: readonly TxnLockRequest[];
   /** The keys that the transaction's statements have locked. The client does not notice if one of those locks is lost. */
   readonly granted?: readonly Bytes[];
   readonly primary: Bytes | null;
@@ -115,13 +115,13 @@ export interface Transaction {
   /** The current wait for another transaction's lock, if any. */
   readonly waits: TxnWait | null;
   /** Waits that are over, oldest first. */
-  readonly waited: readonly TxnWaited[];
+  readonly waited: readonly EndedTxnWait[];
   /** The lock request that was refused because waiting would have caused a deadlock, if any. */
   readonly deadlock: TxnDeadlock | null;
   /** The other transaction's change that made this one fail, if any. */
   readonly conflict: TxnConflict | null;
   /** The clients that ran into this transaction's locks, and what they did about it, oldest first. */
-  readonly met: readonly LockMeeting[];
+  readonly met: readonly LockEncounter[];
   /** The result of a client's check of this async commit's secondary keys, or null if nobody has checked. */
   readonly checked: 'locked' | 'committed' | 'missing' | null;
   /** The keys whose stores another client has asked about this transaction: the primary, then the secondaries. */
@@ -191,11 +191,11 @@ export interface TxnWait {
   readonly since: Micros;
 }
 
-export interface TxnWaited extends TxnWait {
+export interface EndedTxnWait extends TxnWait {
   readonly until: Micros;
 }
 
-export interface TxnAsked {
+export interface TxnLockRequest {
   readonly at: Micros;
   readonly keys: readonly Bytes[];
 }
@@ -213,7 +213,7 @@ export interface TxnDeadlock {
   }[];
 }
 
-export interface LockMeeting {
+export interface LockEncounter {
   readonly client: NodeId;
   readonly op: number;
   readonly key: Bytes;
@@ -236,10 +236,10 @@ export const TRANSACTIONS_KEPT = 200;
 export const READS_KEPT = 64;
 /** The number of lock requests, and of waits, to keep per transaction. */
 export const STEPS_KEPT = 16;
-export const MEETINGS_KEPT = 16;
+export const ENCOUNTERS_KEPT = 16;
 
 /** A timestamp, and its position among those that PD has issued. */
-export interface GivenTimestamp {
+export interface IssuedTimestamp {
   readonly timestamp: number;
   readonly n: number;
 }
@@ -262,11 +262,11 @@ export interface Transactions {
   /** Oldest first. */
   readonly destroyed: readonly DestroyedRows[];
   /** Oldest first. */
-  readonly list: readonly Transaction[];
+  readonly list: readonly TrackedTxn[];
   /** In ascending order. */
-  readonly given: readonly GivenTimestamp[];
+  readonly given: readonly IssuedTimestamp[];
   /** Oldest first. */
-  readonly log: readonly Logged[];
+  readonly log: readonly TxnLogEntry[];
 }
 
 export const newTransactions = (): Transactions => ({
@@ -304,7 +304,7 @@ export function timestampNear({ given }: Transactions, n: number): number {
  * Returns a timestamp's position as a number, for drawing. A commit timestamp that a store calculated falls between two
  * that PD issued, and each gets a distinct position.
  */
-export function placeOf({ given }: Transactions, ts: PlainTs): number | null {
+export function tsPosition({ given }: Transactions, ts: PlainTs): number | null {
   if (ts === 'max') return null;
   const at = given[countWhile(given, ({ timestamp }) => timestamp <= ts) - 1];
   if (at === undefined) return null;

@@ -166,7 +166,7 @@ export function storeCounts(pd: PdState, id: StoreId): { regions: number; leader
  * Finds the stores that PD wants to drain but cannot, because every store it considers up already has a replica of their
  * Regions. They must wait for another store to join.
  */
-export function withoutRoom(pd: PdState): { store: StoreInfo; regions: number }[] {
+export function storesAwaitingSpace(pd: PdState): { store: StoreInfo; regions: number }[] {
   const up = Object.values(pd.stores).filter(({ state }) => state === 'Up');
   const found: { store: StoreInfo; regions: number }[] = [];
   for (const store of Object.values(pd.stores)) {

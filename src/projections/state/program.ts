@@ -4,7 +4,7 @@ import type { OutsideAnswer, OutsideRequest } from '../../tikv/client/outside.ts
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 
 /** A request with its answer. */
-export interface Exchange extends OutsideRequest {
+export interface ProgramRpc extends OutsideRequest {
   readonly op: number;
   readonly sentAt: Micros;
   /** Null until the request is answered. */
@@ -18,8 +18,8 @@ export interface ProgramState {
   /** The client that relayed the latest request. */
   readonly client: NodeId;
   /** Unanswered requests, oldest first. The relay's timeout bounds them. */
-  readonly open: readonly Exchange[];
-  readonly newest: Exchange;
+  readonly open: readonly ProgramRpc[];
+  readonly newest: ProgramRpc;
   /** The number of the program's transactions listed so far, which is used to name them. */
   readonly transactions: number;
 }

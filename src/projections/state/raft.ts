@@ -2,7 +2,7 @@
 // tracking.
 
 import type { Micros, NodeId, PeerId, RegionId } from '../../tikv/ids.ts';
-import type { Majority, Membership } from './membership.ts';
+import type { Majority, RegionMembers } from './membership.ts';
 import type { EntryContent } from '../../tikv/raftstore/event.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 import type { ResolvedTsEvent } from '../../tikv/resolved-ts/event.ts';
@@ -59,7 +59,7 @@ export interface Replica {
   /** Set only while the replica is requesting votes. */
   readonly campaign: Campaign | null;
   /** The membership that this replica has applied. */
-  readonly members: Membership;
+  readonly members: RegionMembers;
   readonly log: LogWindow;
   /** The log is on this replica's disk up to and including this index. */
   readonly persistedIndex: number;

@@ -42,7 +42,7 @@ export interface RecoveryRun {
 }
 
 /** The entries that were lost by forcing one survivor, or by creating one empty Region. */
-export interface Loss {
+export interface RecoveryLoss {
   readonly at: Micros;
   /** The key range that was reverted. An entry's changes to keys outside this range are preserved. */
   readonly keys: Region;
@@ -53,7 +53,7 @@ export interface RecoveryState {
   /** The newest recovery. */
   readonly run: RecoveryRun | null;
   /** The newest losses of all recoveries, oldest first. */
-  readonly losses: readonly Loss[];
+  readonly losses: readonly RecoveryLoss[];
   /** The newest entries of all Regions, oldest first. */
   readonly applied: readonly AppliedEntry[];
   /** Raw keys that a recovery has taken from a merged Region, until the survivor of their old Region is forced too. */

@@ -4,12 +4,12 @@ import { countWhile } from '../../base/sorted.ts';
 import type { RegionState } from './cluster.ts';
 
 /** Returns the index of the first key that is not less than `key`. */
-export const placeOf = ({ data }: RegionState, key: string): number =>
+export const keyIndexOf = ({ data }: RegionState, key: string): number =>
   countWhile(data, ([each]) => each < key);
 
 /** Returns a key's value, or null if it has none. */
 export function dataAt(region: RegionState, key: string): string | null {
-  const place = placeOf(region, key);
+  const place = keyIndexOf(region, key);
   const found = region.data[place];
   return found?.[0] === key ? found[1] : null;
 }

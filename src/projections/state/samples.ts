@@ -3,7 +3,7 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 
-export interface Samples {
+export interface SampleKeys {
   /** The sample keys that are still raw. */
   readonly raw: readonly Bytes[];
   /** The sample keys that were made transactional. Only a lagging replica still has the raw key. */
@@ -25,5 +25,5 @@ export const SETUP_OPS_KEPT = 500;
 /** Loom's own transactions have this name. */
 export const SETUP_TXN = 'setup';
 
-export const isSetupOp = ({ samples }: { readonly samples: Samples }, op: number): boolean =>
+export const isSetupOp = ({ samples }: { readonly samples: SampleKeys }, op: number): boolean =>
   samples.setupOps.includes(op);

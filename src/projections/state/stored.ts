@@ -15,25 +15,25 @@ export interface RawRow {
   readonly changedAt: Micros;
 }
 
-export type Row = RawRow | KeyVersions;
+export type StoredRow = RawRow | KeyVersions;
 
 /** A write replaces one short page, so saved worlds share all the others. No page is empty. */
 export type Pages = readonly (readonly RawRow[])[];
 
 /** A store does not sync what it applies, so a restart may revert a change. */
-export interface Change {
+export interface RowChange {
   readonly region: Region;
   readonly peer: PeerId;
   readonly index: number;
   readonly at: Micros;
-  readonly before: Row;
+  readonly before: StoredRow;
 }
 
-export interface Stored {
+export interface AppliedData {
   /** The rows of a removed replica stay until a snapshot replaces them, because a power loss may bring it back. */
   readonly raw: Pages;
   /** Oldest first. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly RowChange[];
   /** For each Region, the newest entry dropped from `changes`. A replica that restarts from an earlier entry has unknown rows. */
   readonly forgotten: Readonly<Record<RegionId, number>>;
   /** In these ranges, the store may have keys for which the world has no row. */
@@ -42,7 +42,7 @@ export interface Stored {
 
 /** The journal does not list a snapshot's keys, so they are noted when the leader makes it. */
 export interface SnapshotRows {
-  readonly rows: readonly Row[];
+  readonly rows: readonly StoredRow[];
   readonly gaps: readonly Bounds[];
   readonly region: RegionId;
   readonly to: PeerId;
@@ -52,15 +52,18 @@ export interface SnapshotRows {
 
 export const TXN_KEYS: Bounds = { startKey: 'x', endKey: '' };
 
-export const spaceOf = (row: Row): KeySpace => ('lock' in row ? 'txn' : 'raw');
+export const spaceOf = (row: StoredRow): KeySpace => ('lock' in row ? 'txn' : 'raw');
 
-export const boundOfRow = (row: Row): Bytes => boundOf(spaceOf(row), row.key);
+export const boundOfRow = (row: StoredRow): Bytes => boundOf(spaceOf(row), row.key);
 
 /** Returns the page that contains this key, or would contain it. */
 export const pageOf = (pages: Pages, key: Bytes): number =>
   Math.max(0, countWhile(pages, (page) => page[0]!.key <= key) - 1);
 
-export function rowAt<Each extends Row>(sorted: readonly Each[], key: Bytes): Each | undefined {
+export function rowAt<Each extends StoredRow>(
+  sorted: readonly Each[],
+  key: Bytes,
+): Each | undefined {
   const row = sorted[countWhile(sorted, (each) => each.key < key)];
   return row?.key === key ? row : undefined;
 }
@@ -68,14 +71,14 @@ export function rowAt<Each extends Row>(sorted: readonly Each[], key: Bytes): Ea
 function placesIn<Each>(
   sorted: readonly Each[],
   { startKey, endKey }: Bounds,
-  rowOf: (each: Each) => Row,
+  rowOf: (each: Each) => StoredRow,
 ): [number, number] {
   const below = (bound: Bytes): number =>
     countWhile(sorted, (each) => boundOfRow(rowOf(each)) < bound);
   return [below(startKey), endKey === '' ? sorted.length : below(endKey)];
 }
 
-export const rowsIn = <Each extends Row>(sorted: readonly Each[], range: Bounds): Each[] =>
+export const rowsIn = <Each extends StoredRow>(sorted: readonly Each[], range: Bounds): Each[] =>
   sorted.slice(...placesIn(sorted, range, (row) => row));
 
 export function rawRowsIn(pages: Pages, range: Bounds): RawRow[] {

@@ -8,9 +8,9 @@ export interface Traffic {
   /** A summary of each completed second in which a workload ran, oldest first. */
   readonly seconds: readonly TrafficSecond[];
   /** Detailed counts for the last completed seconds, oldest first and without gaps. `measureTraffic` reads them. */
-  readonly recent: readonly Counts[];
+  readonly recent: readonly SecondCounts[];
   /** The counts so far for the current second. */
-  readonly current: Counts;
+  readonly current: SecondCounts;
   /** Each store's request queue. A request counts as queued until it has been served. */
   readonly queues: Readonly<Record<NodeId, Queue>>;
   /**
@@ -47,7 +47,7 @@ export interface TrafficSecond extends Operations {
   readonly p99: Micros | null;
 }
 
-export interface Counts extends Operations {
+export interface SecondCounts extends Operations {
   /** The durations of the successful operations, in ascending order. */
   readonly times: readonly Micros[];
   /** How many operations started. The loads skipped the rest of those that they wanted. */
@@ -126,7 +126,7 @@ export interface Queue {
   readonly countedTo: Micros;
 }
 
-export const newCounts = (second: number): Counts => ({
+export const newCounts = (second: number): SecondCounts => ({
   second,
   wanted: 0,
   failed: 0,

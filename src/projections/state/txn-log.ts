@@ -7,7 +7,7 @@ import type { ClientEvent } from '../../tikv/client/event.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 import type { TxnEvent } from '../../tikv/txn/event.ts';
-import type { GivenCommand } from './acts.ts';
+import type { IssuedCommand } from './acts.ts';
 
 /** A null value means that the key is missing, or deleted. */
 export type Pair = readonly [key: Bytes, value: Bytes | null];
@@ -28,7 +28,7 @@ export type KeyEvent = Readonly<
 
 /** Something that happened to the cluster while transactions ran. */
 export type Incident = Readonly<
-  | { type: 'fault'; given: GivenCommand }
+  | { type: 'fault'; given: IssuedCommand }
   | { type: 'client-died' }
   | { type: 'elected' | 'split'; region: Region }
 >;
@@ -53,7 +53,7 @@ export type LoggedEvent =
   | { readonly type: 'program'; readonly event: ClientEvent }
   | { readonly type: 'program-read'; readonly startTs: number; readonly values: readonly Pair[] };
 
-export interface Logged<Event = LoggedEvent> {
+export interface TxnLogEntry<Event = LoggedEvent> {
   /** The number of its journal record. */
   readonly n: number;
   readonly at: Micros;

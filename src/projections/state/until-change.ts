@@ -9,12 +9,12 @@ import type { StableWorld } from './world.ts';
  * fold, and do not mutate the result.
  */
 export function untilChange<T>(work: (world: StableWorld) => T): (world: StableWorld) => T {
-  const kept = new WeakMap<StableWorld, { readonly changes: number; readonly answer: T }>();
+  const cache = new WeakMap<StableWorld, { readonly changes: number; readonly answer: T }>();
   return (world) => {
-    const known = kept.get(world);
+    const known = cache.get(world);
     if (known?.changes === world.changes) return known.answer;
     const answer = work(world);
-    kept.set(world, { changes: world.changes, answer });
+    cache.set(world, { changes: world.changes, answer });
     return answer;
   };
 }

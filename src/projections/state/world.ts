@@ -2,27 +2,27 @@
 // (folding) journal records with `foldRecord` (fold.ts). Folding mutates a world in place, so use `keepWorld`
 // (copy-on-write.ts) to get a copy that does not change.
 
-import { remembering } from '../../base/remember.ts';
+import { memoizeByText } from '../../base/memoize.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import { settingsFrom, type Settings } from '../../tikv/config.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
-import type { Hold } from '../../sim/network.ts';
+import type { HoldFilter } from '../../sim/network.ts';
 import type { ClientState } from './clients.ts';
 import type { LinkState, NodeState, RegionState } from './cluster.ts';
-import type { ActivityItem, Returning } from './activity.ts';
+import type { ActivityItem, ReturningStore } from './activity.ts';
 import { newTransactions, type Transactions } from './mvcc.ts';
 import { newPdState, type PdState } from './pd.ts';
-import type { Flight, HeartbeatCounts, Loss } from './messages.ts';
+import type { Flight, HeartbeatCounts, LostMessage } from './messages.ts';
 import { newRecoveryState, type RecoveryState } from './recovery.ts';
 import type { ProgramState } from './program.ts';
 import type { Replica } from './raft.ts';
-import type { Deeds } from './deeds.ts';
-import type { Samples } from './samples.ts';
-import type { SnapshotRows, Stored } from './stored.ts';
+import type { UserCommands } from './user-commands.ts';
+import type { SampleKeys } from './samples.ts';
+import type { SnapshotRows, AppliedData } from './stored.ts';
 import type { Timeline, UndoStep } from './timeline.ts';
 import { newTraffic, type Traffic } from './traffic.ts';
 import { microsOf } from '../../tikv/config.ts';
-import { linkTiming, type Geography, type Timing } from '../../sim/geography.ts';
+import { linkTiming, type Geography, type LinkTiming } from '../../sim/geography.ts';
 import type { LoadVerdict } from './bottleneck.ts';
 
 export interface World {
@@ -52,7 +52,7 @@ export interface World {
   readonly regions: Readonly<Record<RegionId, RegionState>>;
   /** The state of every replica, keyed by store and then by Region. A store that is down keeps its entries. */
   readonly replicas: Readonly<Record<NodeId, Record<RegionId, Replica>>>;
-  readonly stored: Readonly<Record<NodeId, Stored>>;
+  readonly stored: Readonly<Record<NodeId, AppliedData>>;
   /** The snapshots that were made and are not installed yet, oldest first. */
   readonly snapshots: readonly SnapshotRows[];
   readonly pd: PdState;
@@ -63,14 +63,14 @@ export interface World {
   readonly links: Readonly<Record<string, LinkState>>;
   /** Messages under way, oldest first. */
   readonly flights: readonly Flight[];
-  readonly losses: readonly Loss[];
+  readonly losses: readonly LostMessage[];
   /** The filters that select which messages the network holds back as soon as they are sent. */
-  readonly holds: readonly Hold[];
+  readonly holds: readonly HoldFilter[];
   readonly heartbeats: HeartbeatCounts;
   readonly transactions: Transactions;
-  readonly samples: Samples;
-  readonly deeds: Deeds;
-  readonly returning: readonly Returning[];
+  readonly samples: SampleKeys;
+  readonly deeds: UserCommands;
+  readonly returning: readonly ReturningStore[];
   readonly recovery: RecoveryState;
   /** The requests of an external program that uses the cluster. It is absent until a program has sent one. */
   readonly program?: ProgramState;
@@ -96,7 +96,7 @@ export type StableWorld = Omit<World, 'at' | 'records' | 'flights' | 'heartbeats
 export const linkKey = (from: NodeId, to: NodeId): string => keysFrom(from)(to);
 
 /** Caches the keys, because a property lookup is much faster with a reused string than with a newly built one. */
-const keysFrom = remembering((from) => remembering((to) => `${from}>${to}`));
+const keysFrom = memoizeByText((from) => memoizeByText((to) => `${from}>${to}`));
 
 /** Returns the empty world, before any record has been folded. */
 export function newWorld(): World {
@@ -148,7 +148,7 @@ export function newWorld(): World {
  * Returns the default latency and jitter. A link uses them unless it has its own, or a distance is set between the
  * zones of its nodes.
  */
-export const defaultTiming = ({ settings }: StableWorld): Timing => ({
+export const defaultTiming = ({ settings }: StableWorld): LinkTiming => ({
   latency: microsOf(settings['network.latency']),
   jitter: microsOf(settings['network.jitter']),
 });

@@ -4,20 +4,20 @@ import type { Bytes } from '../../base/bytes.ts';
 import { equalPlain } from '../../base/plain.ts';
 import { printCommand } from '../../lab/commands/print-command.ts';
 import { readLine } from '../../lab/console/console.ts';
-import type { Names } from '../../lab/syntax/line-args.ts';
-import { STAGED, type Wish } from '../../projections/explanations/actions/offer.ts';
+import type { ConsoleNames } from '../../lab/syntax/line-args.ts';
+import { STAGED_ACTIONS, type TryRequest } from '../../projections/explanations/actions/offer.ts';
 import { offerOf } from '../../projections/explanations/actions/offers.ts';
-import { asAsked } from '../../projections/explanations/actions/request-offer.ts';
+import { toRawRequest } from '../../projections/explanations/actions/request-offer.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
 import { isSetup } from '../../sim/mark.ts';
-import { askedIn, type TimedCommand } from '../../sim/recording.ts';
+import { mainCommandsOf, type TimedCommand } from '../../sim/recording.ts';
 import { storeNode, type NodeId } from '../../tikv/ids.ts';
 import type { StoreLabel } from '../../tikv/pd/message.ts';
-import { stepWishOf } from './step-wish.ts';
+import { stepRequestOf } from './step-request.ts';
 
 /** Returns the console line that issues exactly this command, or null if there is none. */
-export function typedLine(command: Command, names: Names): string | null {
+export function typedLine(command: Command, names: ConsoleNames): string | null {
   const line = printCommand(command);
   const read = readLine(line, names);
   return read.ok && read.action.type === 'command' && equalPlain(read.action.command, command)
@@ -26,11 +26,11 @@ export function typedLine(command: Command, names: Names): string | null {
 }
 
 /** Returns the `try` requests that would issue this action's commands now. A `try` line does its own hidden setup. */
-export function wishesBehind(world: World, action: readonly TimedCommand[]): Wish[] {
-  const step = stepWishOf(world, action);
+export function tryRequestsBehind(world: World, action: readonly TimedCommand[]): TryRequest[] {
+  const step = stepRequestOf(world, action);
   if (step !== null) return [step];
-  const fits = (wish: Wish): boolean => {
-    const offer = offerOf(world, wish);
+  const fits = (tryRequest: TryRequest): boolean => {
+    const offer = offerOf(world, tryRequest);
     if (!offer.ok) return false;
     const from = Math.max(0, action.length - offer.commands.length);
     const own = action.slice(from).map(({ command }) => command);
@@ -43,7 +43,10 @@ export function wishesBehind(world: World, action: readonly TimedCommand[]): Wis
       equalPlain(own, offer.commands)
     );
   };
-  return [...askedIn(action).flatMap(({ command }) => wishesFor(command)), ...BUTTONS].filter(fits);
+  return [
+    ...mainCommandsOf(action).flatMap(({ command }) => tryRequestsFor(command)),
+    ...BUTTONS,
+  ].filter(fits);
 }
 
 function keysPutBy({ command }: TimedCommand): Bytes[] {
@@ -52,8 +55,8 @@ function keysPutBy({ command }: TimedCommand): Bytes[] {
   return request.type === 'put' || request.type === 'txn-put' ? [request.key] : [];
 }
 
-const BUTTONS: readonly Wish[] = [
-  ...STAGED.map((type) => ({ type })),
+const BUTTONS: readonly TryRequest[] = [
+  ...STAGED_ACTIONS.map((type) => ({ type })),
   { type: 'write' },
   { type: 'write', restartsStores: true },
   { type: 'split' },
@@ -64,10 +67,10 @@ const BUTTONS: readonly Wish[] = [
 ];
 
 /** Returns the `try` requests that spell out this command's arguments. */
-function wishesFor(command: Command): Wish[] {
+function tryRequestsFor(command: Command): TryRequest[] {
   if (command.type === 'pd' && command.request.type === 'split-region')
     return command.request.keys.map((key) => ({ type: 'split', key }));
-  const moved = (node: NodeId, [first]: readonly StoreLabel[]): Wish[] =>
+  const moved = (node: NodeId, [first]: readonly StoreLabel[]): TryRequest[] =>
     first === undefined ? [] : [{ type: 'zone', node, zone: first.value }];
   if (command.type === 'label') return moved(command.node, command.labels);
   if (command.type === 'pd' && command.request.type === 'label-store')
@@ -75,5 +78,5 @@ function wishesFor(command: Command): Wish[] {
   if (command.type !== 'request') return [];
   const { client, request } = command;
   if (request.type === 'move') return [{ type: 'move', client, payment: request }];
-  return [{ type: 'request', client, request: asAsked(request) }];
+  return [{ type: 'request', client, request: toRawRequest(request) }];
 }

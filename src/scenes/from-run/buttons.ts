@@ -2,15 +2,15 @@
 
 import { clipped } from '../../base/printable.ts';
 import { t } from '../../language/translate.ts';
-import { STAGED, type StepWish } from '../../projections/explanations/actions/offer.ts';
+import { STAGED_ACTIONS, type StepRequest } from '../../projections/explanations/actions/offer.ts';
 import { offerOf } from '../../projections/explanations/actions/offers.ts';
 import type { World } from '../../projections/state/world.ts';
-import { commandButton, commandMark } from '../../projections/topics/commands/all.ts';
+import { commandButton, commandMark } from '../../projections/topics/commands/command-words.ts';
 import type { Command } from '../../sim/command.ts';
 import { isUnseen } from '../../sim/mark.ts';
-import { askedIn, type TimedCommand } from '../../sim/recording.ts';
+import { mainCommandsOf, type TimedCommand } from '../../sim/recording.ts';
 import { literalText } from '../literal-text.ts';
-import type { Episode } from './episodes.ts';
+import type { RunSegment } from './segments.ts';
 import { changeButtonLabel, requestLabel, stepButtonLabel } from './request-labels.ts';
 
 const LONGEST_LABEL = 39;
@@ -18,15 +18,18 @@ const LONGEST_LABEL = 39;
 /** Returns null if the recorded segment has no action. */
 export function buttonOf({
   commands,
-  wish,
+  request,
   before,
-}: Episode): { readonly label: string; readonly on?: string } | null {
+}: RunSegment): { readonly label: string; readonly on?: string } | null {
   const seen = commands.filter((each) => !isUnseen(each));
-  if (wish?.type === 'step') return { label: fitted(stepLabelOf(wish, seen)) };
-  const asked = askedIn(seen).map(({ command }) => command);
+  if (request?.type === 'step') return { label: fitted(stepLabelOf(request, seen)) };
+  const asked = mainCommandsOf(seen).map(({ command }) => command);
   const command = asked.find(({ type }) => type === 'request') ?? asked[0];
   if (command === undefined) return null;
-  const staged = wish && STAGED.some((type) => type === wish.type) ? offerOf(before, wish) : null;
+  const staged =
+    request && STAGED_ACTIONS.some((type) => type === request.type)
+      ? offerOf(before, request)
+      : null;
   const label = fitted(staged?.ok ? staged.hint : labelOf(command, asked.length > 1, before));
   const isPower = asked.length === 1 && (command.type === 'kill' || command.type === 'restart');
   return isPower && before.nodes[command.node]?.kind === 'store'
@@ -36,14 +39,14 @@ export function buttonOf({
 
 const fitted = (label: string): string => clipped(literalText(label), LONGEST_LABEL);
 
-function stepLabelOf(wish: StepWish, commands: readonly TimedCommand[]): string {
-  const { client, step } = wish;
+function stepLabelOf(tryRequest: StepRequest, commands: readonly TimedCommand[]): string {
+  const { client, step } = tryRequest;
   if ('by' in step && commands[0]?.mark?.step?.does === 'read')
     return changeButtonLabel(client, step.key, step.by);
   const requests = commands.flatMap(({ command }) =>
     command.type === 'request' ? command.request : [],
   );
-  return stepButtonLabel(wish, requests);
+  return stepButtonLabel(tryRequest, requests);
 }
 
 function labelOf(command: Command, isOneOfSeveral: boolean, world: World): string {

@@ -4,24 +4,24 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { below, newRng } from '../../base/rng.ts';
-import { runOpening } from '../../lab/first-writes.ts';
-import { replayedLab } from '../../lab/histories-in-memory.ts';
-import { startInMemory } from '../../lab/in-memory.ts';
-import type { Lab } from '../../lab/lab.ts';
+import { runOpening } from '../../lab/sample-data/sample-writes.ts';
+import { replayedLab } from '../../lab/in-memory/memory-histories.ts';
+import { startInMemory } from '../../lab/in-memory/in-memory.ts';
+import type { ClusterLab } from '../../lab/lab.ts';
 import { readLink } from '../../lab/recording/moment-link.ts';
 import { writeRecording } from '../../lab/recording/recording-format.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { replayTo } from '../../sim/replay.ts';
-import { SAME_LINES, STAND } from '../../testing/fixtures/same-line.ts';
+import { SAME_LINES, START_CLUSTER } from '../../testing/fixtures/same-line.ts';
 import { anyLine, ODD_KEYS, runDemoText } from '../../testing/fixtures/free-play.ts';
 import { labOf, labOfRecording, runAll } from '../../testing/harness/drivers/lab-of.ts';
-import { firstVisit, undoNewest } from '../../testing/harness/drivers/visitor.ts';
+import { firstVisit, undoNewest } from '../../testing/harness/drivers/new-user.ts';
 import { FIRST_STALE_SEED, whyRun } from '../../testing/harness/drivers/why-runs.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { demoFromRun } from './demo-from-run.ts';
 import { sampled } from '../../testing/harness/whole-matrix.ts';
 
-async function opened(address: string, edition = NEWEST_EDITION): Promise<Lab> {
+async function opened(address: string, edition = NEWEST_EDITION): Promise<ClusterLab> {
   const link = readLink(address);
   if (link.ok) return replayedLab(link.moment.recording, { loom: 'test', build: 'test' });
   const pairs = [...new URLSearchParams(address)].map(([name, text]) => [
@@ -34,14 +34,14 @@ async function opened(address: string, edition = NEWEST_EDITION): Promise<Lab> {
   return lab;
 }
 
-const demoOf = (lab: Lab, hash: string | null = lab.hash()) =>
+const demoOf = (lab: ClusterLab, hash: string | null = lab.hash()) =>
   demoFromRun({ recording: lab.conductor.recording(), hash }, 'test');
 
 /** Exports this run as a demo, and checks that the demo gives the same journal. */
-async function exported(original: Lab) {
+async function exported(original: ClusterLab) {
   const made = await demoOf(original);
   if (!made.ok) expect.fail(made.reason);
-  let lab!: Lab;
+  let lab!: ClusterLab;
   const demo = {
     open: async (address: string, { edition }: { edition: number }) =>
       (lab = await opened(address, edition)).conductor.goLive(edition),
@@ -55,7 +55,7 @@ async function exported(original: Lab) {
   return { ...made, lab };
 }
 
-async function after(...lines: string[]): Promise<Lab> {
+async function after(...lines: string[]): Promise<ClusterLab> {
   const lab = await labOf();
   await runAll(lab, ['wait 3s', ...lines]);
   return lab;
@@ -90,7 +90,10 @@ test.each([...seeds(sampled(1, 4)), ...seeds(sampled(1, 2), FIRST_STALE_SEED)])(
 test('so does every command that a button can give', async () => {
   for (const { before = [], line } of SAME_LINES) {
     const lab = await labOf();
-    await runAll(lab, [...STAND.lines, "wait until {messages().some(m => m.kind == 'heartbeat')}"]);
+    await runAll(lab, [
+      ...START_CLUSTER.lines,
+      "wait until {messages().some(m => m.kind == 'heartbeat')}",
+    ]);
     const { id } = lab.world.flights.find(({ kind }) => kind === 'heartbeat')!;
     await runAll(
       lab,
@@ -143,7 +146,7 @@ test('more than a day takes several waits', async () => {
   await exported(await after(...kills, 'wait 1440m', 'wait 1440m', 'wait 1us', 'restart s1'));
 });
 
-test.each<[string, (lab: Lab) => Promise<unknown>]>([
+test.each<[string, (lab: ClusterLab) => Promise<unknown>]>([
   ['a reload', ({ conductor }) => conductor.give({ type: 'power-cut', kept: [] })],
   ['a crash', ({ conductor }) => conductor.give({ type: 'crash', node: 's1', kept: null })],
   [

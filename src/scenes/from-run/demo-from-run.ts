@@ -2,31 +2,34 @@
 // written, and the steps are returned only if they reproduce the run's hash.
 
 import { equalPlain } from '../../base/plain.ts';
-import { printWish } from '../../lab/commands/print-wish.ts';
-import { runOpening } from '../../lab/first-writes.ts';
-import { replayedLab } from '../../lab/histories-in-memory.ts';
-import type { Lab } from '../../lab/lab.ts';
+import { printTry } from '../../lab/commands/print-try-request.ts';
+import { runOpening } from '../../lab/sample-data/sample-writes.ts';
+import { replayedLab } from '../../lab/in-memory/memory-histories.ts';
+import type { ClusterLab } from '../../lab/lab.ts';
 import { LINK_LENGTH_MAX } from '../../lab/recording/link-body.ts';
-import { writeLink, type Moment } from '../../lab/recording/moment-link.ts';
+import { writeLink, type LinkedMoment } from '../../lab/recording/moment-link.ts';
 import { refuse, type Read, type RecordingFile } from '../../lab/recording/recording-format.ts';
 import { t } from '../../language/translate.ts';
 import { clock } from '../../projections/state/format.ts';
-import { isBefore, startOf } from '../../sim/key.ts';
+import { isBefore, startOf } from '../../sim/input-key.ts';
 import { opensWithSamples } from '../../sim/mark.ts';
-import { keyAt, rebase, type Place } from '../../sim/rebase.ts';
+import { keyAt, rebase, type HistoryPosition } from '../../sim/rebase.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
-import { partsOf } from '../../sim/actions.ts';
-import { typedLine, wishesBehind } from './action-lines.ts';
+import { commandGroupsOf } from '../../sim/actions.ts';
+import { typedLine, tryRequestsBehind } from './action-lines.ts';
 import { demoText, queryOf, type DemoStep } from './demo-text.ts';
 import { isAutomatic } from '../../sim/command.ts';
 
-export interface MadeDemo {
+export interface GeneratedDemo {
   readonly text: string;
   readonly hash: string;
   readonly warnings: readonly string[];
 }
 
-export async function demoFromRun(file: RecordingFile, build: string): Promise<Read<MadeDemo>> {
+export async function demoFromRun(
+  file: RecordingFile,
+  build: string,
+): Promise<Read<GeneratedDemo>> {
   const { recording } = file;
   const run = { recording, hash: file.hash ?? (await rebase(recording)).hash, build };
   const draft = (await draftOf(run, 'query')) ?? (await draftOf(run, 'link'));
@@ -57,22 +60,22 @@ export async function demoFromRun(file: RecordingFile, build: string): Promise<R
 }
 
 /** Returns null if a demo with this kind of opening cannot reproduce the run. */
-async function draftOf(run: Moment, opening: 'query' | 'link'): Promise<Draft | null> {
+async function draftOf(run: LinkedMoment, opening: 'query' | 'link'): Promise<Draft | null> {
   const start = startOfLines(run.recording);
   if (opening === 'query' && !fitsQuery(start)) return null;
-  const strays = new Set<string>();
+  const divergentLines = new Set<string>();
   for (;;) {
     const lab = await replayedLab(start, { loom: 'demo', build: run.build });
-    const draft = new Draft(lab, run, strays);
+    const draft = new Draft(lab, run, divergentLines);
     if (opening === 'link') draft.linkHere();
     else
       await runOpening(
         lab.conductor,
         opensWithSamples(run.recording.commands) ? 'samples' : 'empty',
       );
-    const known = strays.size;
+    const known = divergentLines.size;
     if (await draft.follow()) return draft;
-    if (strays.size === known) return null;
+    if (divergentLines.size === known) return null;
   }
 }
 
@@ -91,20 +94,20 @@ function fitsQuery({ cluster, base, commands }: Recording): boolean {
 
 class Draft {
   /** The moment at which the demo opens, or null if it starts a new cluster. */
-  linked: Moment | null = null;
+  linked: LinkedMoment | null = null;
   steps: DemoStep[] = [];
-  readonly #lab: Lab;
-  readonly #run: Moment;
+  readonly #lab: ClusterLab;
+  readonly #run: LinkedMoment;
   /** The `try` lines that diverged from the run in an earlier draft, each prefixed with its command's index. */
   readonly #strays: Set<string>;
   /** Maps each action's start index to its end index. */
   readonly #ends: ReadonlyMap<number, number>;
 
-  constructor(lab: Lab, run: Moment, strays: Set<string>) {
+  constructor(lab: ClusterLab, run: LinkedMoment, divergentLines: Set<string>) {
     this.#lab = lab;
     this.#run = run;
-    this.#strays = strays;
-    this.#ends = new Map(partsOf(run.recording.commands).map(({ from, to }) => [from, to]));
+    this.#strays = divergentLines;
+    this.#ends = new Map(commandGroupsOf(run.recording.commands).map(({ from, to }) => [from, to]));
   }
 
   /** Puts everything so far into the opening link. */
@@ -124,11 +127,11 @@ class Draft {
       const next = commands[index];
       if (next === undefined) break;
       await this.#goTo(next);
-      const wish = this.#wishAt(index);
-      if (wish === undefined) await this.#give(next);
-      else await this.#runLine(wish);
+      const tryLine = this.#requestAt(index);
+      if (tryLine === undefined) await this.#give(next);
+      else await this.#runLine(tryLine);
       if (conductor.commands.length > index && this.#isOnCourse(index)) continue;
-      if (wish !== undefined) this.#strays.add(`${index} ${wish}`);
+      if (tryLine !== undefined) this.#strays.add(`${index} ${tryLine}`);
       return false;
     }
     if (end !== null) await this.#goTo(end);
@@ -150,7 +153,7 @@ class Draft {
    * A wait runs every input at its final instant. To stop before one of those inputs, the demo waits until a microsecond
    * earlier and then single-steps.
    */
-  async #goTo(place: Place): Promise<void> {
+  async #goTo(place: HistoryPosition): Promise<void> {
     const { conductor } = this.#lab;
     const time = place.at - conductor.now;
     const until = keyAt(place);
@@ -180,12 +183,12 @@ class Draft {
   }
 
   /** Finds the `try` line that probably issued the action at `index`. Separate commands would expose the hidden setup. */
-  #wishAt(index: number): string | undefined {
+  #requestAt(index: number): string | undefined {
     const { commands } = this.#run.recording;
     const group = commands.slice(index, this.#ends.get(index) ?? index);
     if (group.every(({ mark }) => mark === undefined)) return undefined;
-    return wishesBehind(this.#lab.world, group)
-      .map(printWish)
+    return tryRequestsBehind(this.#lab.world, group)
+      .map(printTry)
       .find((line) => !this.#strays.has(`${index} ${line}`));
   }
 }

@@ -1,7 +1,7 @@
 // Writes a demo's steps as a Playwright test.
 // Untranslated file: it writes a program.
 
-import type { Moment } from '../../lab/recording/moment-link.ts';
+import type { LinkedMoment } from '../../lab/recording/moment-link.ts';
 import { WITHIN_MAX } from '../../lab/syntax/argument-limits.ts';
 import { decimal } from '../../lab/syntax/print-duration.ts';
 import type { Recording } from '../../sim/recording.ts';
@@ -13,7 +13,7 @@ export type DemoStep =
   | { readonly type: 'wait'; readonly time: Micros }
   | { readonly type: 'inputs'; readonly count: number };
 
-interface DemoPlan extends Moment {
+interface DemoPlan extends LinkedMoment {
   readonly address: string;
   /** The time at which the address opens the run, if it is a link. */
   readonly linkedAt: Micros | null;

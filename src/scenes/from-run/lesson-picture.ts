@@ -8,29 +8,29 @@ import {
   type Picture,
   type ViewName,
 } from '../../projections/pictures/views/names.ts';
-import type { Lab } from '../../lab/lab.ts';
+import type { ClusterLab } from '../../lab/lab.ts';
 import { mapRegions, regionAt } from '../../projections/topics/cluster/region-map.ts';
 import { isRaw } from '../../tikv/client/request.ts';
-import type { Episode } from './episodes.ts';
+import type { RunSegment } from './segments.ts';
 
 /** The maximum number of stores that fit as large cards. */
 const CARDS_MAX = 5;
 
 /** If there is no view, or lessons cannot show it, the choice is based on the run's commands. */
 export function pictureFor(
-  episodes: readonly Episode[],
+  segments: readonly RunSegment[],
   view: ViewName | undefined,
   isBank: boolean,
 ): Picture {
   const own = PICTURES.find((name) => name === view && replacesCluster(name));
   if (own !== undefined) return own;
   if (isBank) return 'bank';
-  const commands = episodes.flatMap((episode) => episode.commands.map(({ command }) => command));
+  const commands = segments.flatMap((segment) => segment.commands.map(({ command }) => command));
   if (commands.some((each) => each.type === 'load' && each.load.kind === 'traffic')) return 'load';
   const isOnCluster = view !== undefined && familyOf(view) === 'cluster';
-  if (!isOnCluster && episodes.some(hasStatements)) return 'steps';
-  if (episodes.some(({ before }) => before.geography.distances.length > 0)) return 'zones';
-  const isSmall = episodes.every(
+  if (!isOnCluster && segments.some(hasStatements)) return 'steps';
+  if (segments.some(({ before }) => before.geography.distances.length > 0)) return 'zones';
+  const isSmall = segments.every(
     ({ before, outcome }) =>
       Object.keys(before.replicas).length <= CARDS_MAX && outcome.leaders.ofRegions.length <= 1,
   );
@@ -41,14 +41,14 @@ export function pictureFor(
 }
 
 /** Whether the user ran a transaction step by step, with buttons or in the console. */
-const hasStatements = ({ commands }: Episode): boolean =>
+const hasStatements = ({ commands }: RunSegment): boolean =>
   commands.some(
     ({ command, mark }) =>
       command.type === 'request' && command.request.type === 'begin' && mark?.role === undefined,
   );
 
 /** Highlights the Region that now contains this key, so that a figure draws it. Not needed before the first split. */
-export function regionHighlight({ world }: Lab, startKey: Bytes): string[] {
+export function regionHighlight({ world }: ClusterLab, startKey: Bytes): string[] {
   const regions = mapRegions(world);
   const id = regions.length > 1 ? regionAt(regions, startKey) : null;
   return typeof id === 'number' ? [`region:r${id}`] : [];

@@ -2,31 +2,31 @@
 // cluster, with increasing timing adjustments, until it has the same outcome as in the run.
 
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
-import { hasLoad } from '../../projections/topics/cluster/questions.ts';
+import { hasLoad } from '../../projections/topics/cluster/selectors.ts';
 import { t } from '../../language/translate.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { StepSource } from '../scene-format.ts';
 import { STEPS_MAX } from '../scene-reader.ts';
 import { waitFor } from '../step-parts.ts';
-import { newLeaders, untoldOutcomes } from './asides.ts';
+import { newLeaders, unreportedOutcomes } from './side-notes.ts';
 import {
   actionLines,
   isTimedOpening,
   messageWaits,
   setupLines,
   timedLines,
-} from './episode-lines.ts';
-import { isReload, type Episode } from './episodes.ts';
-import type { Rehearsal } from './rehearsal.ts';
-import { CLOSE_ENOUGH, distance, situationOf, type Situation } from './situation.ts';
-import { handoverLines, steerings } from './steering.ts';
+} from './segment-lines.ts';
+import { isReload, type RunSegment } from './segments.ts';
+import type { LessonDryRun } from './dry-run.ts';
+import { CLOSE_ENOUGH, distance, fingerprintOf, type Fingerprint } from './fingerprint.ts';
+import { handoverLines, adjustments } from './adjustments.ts';
 import { actionStep, openingStep, outcomeStep, pauseStep, restingStep } from './step-texts.ts';
 import { findStops } from './stops.ts';
 import { waitLine } from './waits.ts';
 
 /** The lesson so far, and its cluster after the last step. */
-export interface Draft {
-  readonly rehearsal: Rehearsal;
+export interface LessonDraft {
+  readonly rehearsal: LessonDryRun;
   /** The scene's own `setup`. */
   readonly setup: readonly string[];
   readonly script: readonly StepSource[];
@@ -60,23 +60,23 @@ const ROUNDS = 6;
 const RECORDS_MAX = 600_000;
 
 export class Reenactment {
-  readonly #episodes: readonly Episode[];
+  readonly #episodes: readonly RunSegment[];
   readonly #isAboutSteps: boolean;
   readonly #onProgress: OnProgress | undefined;
   #records = 0;
   #round = 0;
 
   /** With `isAboutSteps`, the lesson's picture shows transactions and no stores. */
-  constructor(episodes: readonly Episode[], isAboutSteps: boolean, onProgress?: OnProgress) {
+  constructor(segments: readonly RunSegment[], isAboutSteps: boolean, onProgress?: OnProgress) {
     this.#isAboutSteps = isAboutSteps;
-    this.#episodes = episodes;
+    this.#episodes = segments;
     this.#onProgress = onProgress;
   }
 
   /** Returns the draft that ends closest to the run. The cause of a difference may lie earlier, so each round goes further back. */
-  async search(rehearsal: Rehearsal): Promise<Read<Draft>> {
+  async search(dryRun: LessonDryRun): Promise<Read<LessonDraft>> {
     const empty = {
-      rehearsal,
+      rehearsal: dryRun,
       setup: [],
       script: [],
       hash: '',
@@ -108,22 +108,22 @@ export class Reenactment {
   }
 
   /** Whether to omit Region and leader changes after this action. A steps table mentions them only if the author caused them. */
-  #hidesHousekeeping({ commands, isByHand }: Episode): boolean {
+  #hidesHousekeeping({ commands, isByHand }: RunSegment): boolean {
     const leavesStores = commands.every((each) => each.command.type === 'request');
     return this.#isAboutSteps && (isByHand || leavesStores || commands.some(isReload));
   }
 
   /** `drafts` holds the draft before each segment played so far. This method appends the rest. */
-  async #playOn(drafts: Draft[]): Promise<{ drafts: Draft[]; end: Read<Draft> }> {
-    let end: Read<Draft> = { ...(drafts.at(-1) as Draft), ok: true };
+  async #playOn(drafts: LessonDraft[]): Promise<{ drafts: LessonDraft[]; end: Read<LessonDraft> }> {
+    let end: Read<LessonDraft> = { ...(drafts.at(-1) as LessonDraft), ok: true };
     const count = this.#episodes.length - 1;
-    for (const episode of this.#episodes.slice(drafts.length - 1)) {
+    for (const segment of this.#episodes.slice(drafts.length - 1)) {
       const action = drafts.length - 1;
       if (action > 0) await this.#onProgress?.({ action, count, isAgain: this.#round > 0 });
-      end = await this.#bestTry(end, episode);
+      end = await this.#bestTry(end, segment);
       if (!end.ok) break;
       end = {
-        ...(await handOver(end, episode.outcome, this.#hidesHousekeeping(episode))),
+        ...(await transferLeaders(end, segment.outcome, this.#hidesHousekeeping(segment))),
         ok: true,
       };
       drafts.push(end);
@@ -131,17 +131,17 @@ export class Reenactment {
     return { drafts, end };
   }
 
-  async #bestTry(draft: Draft, episode: Episode): Promise<Read<Draft>> {
+  async #bestTry(draft: LessonDraft, segment: RunSegment): Promise<Read<LessonDraft>> {
     const { world } = draft.rehearsal.lab;
     const copy = await draft.rehearsal.freeze();
     const tried = new Set<string>();
-    let best: Read<Draft> = refuse('');
-    for (const steering of steerings(world, episode.outcome, draft.skipped, this.#round)) {
-      if (tried.has(steering.join())) continue;
-      tried.add(steering.join());
-      const next: Read<Draft> | null = await this.#try(draft, episode, {
+    let best: Read<LessonDraft> = refuse('');
+    for (const adjustment of adjustments(world, segment.outcome, draft.skipped, this.#round)) {
+      if (tried.has(adjustment.join())) continue;
+      tried.add(adjustment.join());
+      const next: Read<LessonDraft> | null = await this.#try(draft, segment, {
         copy,
-        steering,
+        steering: adjustment,
         toBeat: distanceOf(best),
       });
       if (next !== null && (tried.size === 1 || distanceOf(next) < distanceOf(best))) best = next;
@@ -156,31 +156,31 @@ export class Reenactment {
 
   /** One copy runs ahead to find the stops, and a second plays them. Returns null if this cannot beat the best attempt. */
   async #try(
-    draft: Draft,
-    episode: Episode,
-    { copy, steering, toBeat }: Attempt,
-  ): Promise<Read<Draft> | null> {
+    draft: LessonDraft,
+    segment: RunSegment,
+    { copy, steering: adjustment, toBeat }: Attempt,
+  ): Promise<Read<LessonDraft> | null> {
     const isOpening = draft.script.length === 0;
-    const scout = await copy();
-    const lines = await act(scout, episode, steering, isOpening);
+    const probe = await copy();
+    const lines = await act(probe, segment, adjustment, isOpening);
     if (!lines.ok) return lines;
-    const later = this.#episodes.length - this.#episodes.indexOf(episode);
+    const later = this.#episodes.length - this.#episodes.indexOf(segment);
     // The table draws a statement as one row, so its turning points would add nothing.
-    const isWhole = isOpening || (this.#isAboutSteps && isStatement(episode));
+    const isWhole = isOpening || (this.#isAboutSteps && isStatement(segment));
     const turns = isWhole ? 0 : Math.min(TURNS_MAX, STEPS_MAX - draft.script.length - later - 1);
-    const found = await findStops(scout, episode, turns);
-    this.#records += scout.lab.world.records - draft.rehearsal.lab.world.records;
+    const found = await findStops(probe, segment, turns);
+    this.#records += probe.lab.world.records - draft.rehearsal.lab.world.records;
     if (found.distance >= toBeat) return null;
-    const rehearsal = await copy();
-    const { lab } = rehearsal;
-    await act(rehearsal, episode, steering, isOpening);
+    const dryRun = await copy();
+    const { lab } = dryRun;
+    await act(dryRun, segment, adjustment, isOpening);
     const began = lab.conductor.now;
     const steps: StepSource[] = [];
-    const laterStep = episode.isByHand ? pauseStep : outcomeStep;
-    let toldAt = draft.rehearsal.lab.conductor.now;
+    const laterStep = segment.isByHand ? pauseStep : outcomeStep;
+    let reportedAt = draft.rehearsal.lab.conductor.now;
     // A transfer's turning points are caused by the author, even if the fingerprint does not reflect them.
     const mayHide =
-      this.#hidesHousekeeping(episode) && (episode.isByHand || episode.commands.some(isReload));
+      this.#hidesHousekeeping(segment) && (segment.isByHand || segment.commands.some(isReload));
     let pending: string[] = [];
     let hash = draft.hash;
     for (const { until, within, isHousekeeping } of found.stops) {
@@ -199,18 +199,18 @@ export class Reenactment {
       };
       pending = [];
       hash = lab.hash();
-      const outcomes = untoldOutcomes(rehearsal, toldAt);
-      toldAt = lab.conductor.now;
+      const outcomes = unreportedOutcomes(dryRun, reportedAt);
+      reportedAt = lab.conductor.now;
       if (isOpening)
         steps.push({
-          ...openingStep(rehearsal, outcomes, this.#isAboutSteps, this.#episodes[1]),
+          ...openingStep(dryRun, outcomes, this.#isAboutSteps, this.#episodes[1]),
           ...wait,
         });
-      else if (steps.length > 0) steps.push({ ...laterStep(rehearsal, outcomes), ...wait });
+      else if (steps.length > 0) steps.push({ ...laterStep(dryRun, outcomes), ...wait });
       else {
         const setup = [...draft.pending, ...lines.setup];
         steps.push({
-          ...actionStep(rehearsal, episode, lines.do, [...outcomes, ...draft.asides]),
+          ...actionStep(dryRun, segment, lines.do, [...outcomes, ...draft.asides]),
           ...(setup.length > 0 && { setup }),
           ...wait,
         });
@@ -218,29 +218,29 @@ export class Reenactment {
     }
     return {
       ok: true,
-      rehearsal,
+      rehearsal: dryRun,
       setup: isOpening ? lines.setup : draft.setup,
       script: [...draft.script, ...steps],
       hash,
       pending,
       asides: [],
-      skipped: episode.lasted - (lab.conductor.now - began),
-      distance: distance(situationOf(rehearsal), episode.outcome),
+      skipped: segment.lasted - (lab.conductor.now - began),
+      distance: distance(fingerprintOf(dryRun), segment.outcome),
     };
   }
 }
 
 interface Attempt {
-  readonly copy: () => Promise<Rehearsal>;
+  readonly copy: () => Promise<LessonDryRun>;
   readonly steering: readonly string[];
   readonly toBeat: number;
 }
 
-const isStatement = ({ commands, isByHand }: Episode): boolean =>
+const isStatement = ({ commands, isByHand }: RunSegment): boolean =>
   !isByHand &&
   commands.every(({ command }) => command.type === 'request' && command.request.type !== 'move');
 
-const distanceOf = (draft: Read<Draft>): number => (draft.ok ? draft.distance : Infinity);
+const distanceOf = (draft: Read<LessonDraft>): number => (draft.ok ? draft.distance : Infinity);
 
 const unrepeatable = (line: string, reason: string): ReturnType<typeof refuse> =>
   refuse(
@@ -252,9 +252,9 @@ const unrepeatable = (line: string, reason: string): ReturnType<typeof refuse> =
 
 /** Runs a segment's lines and returns them. */
 async function act(
-  { lab }: Rehearsal,
-  episode: Episode,
-  steering: readonly string[],
+  { lab }: LessonDryRun,
+  segment: RunSegment,
+  adjustment: readonly string[],
   isOpening: boolean,
 ): Promise<Read<ReturnType<typeof actionLines>>> {
   const runAll = async (
@@ -267,30 +267,40 @@ async function act(
     }
     return null;
   };
-  const { unseen, commands, lasted } = episode;
+  const { unseen, commands, lasted } = segment;
   const end = commands[0]?.at ?? (unseen.at(-1)?.at ?? 0) + lasted;
-  const linesOf = isOpening && isTimedOpening(episode) ? timedLines : setupLines;
-  const first = [...steering, ...linesOf(unseen, end), ...messageWaits(episode)];
+  const linesOf = isOpening && isTimedOpening(segment) ? timedLines : setupLines;
+  const first = [...adjustment, ...linesOf(unseen, end), ...messageWaits(segment)];
   const refused = await runAll(first, true);
   if (refused !== null) return refused;
-  const lines = actionLines(episode, lab.world);
+  const lines = actionLines(segment, lab.world);
   const failure = (await runAll(lines.setup, true)) ?? (await runAll(lines.do, false));
   return failure ?? { ok: true, setup: [...first, ...lines.setup], do: lines.do };
 }
 
 /** Transfers any leaders that are still on the wrong stores, if that brings the lesson closer to the run. */
-async function handOver(draft: Draft, outcome: Situation, isUntold: boolean): Promise<Draft> {
+async function transferLeaders(
+  draft: LessonDraft,
+  outcome: Fingerprint,
+  isSilent: boolean,
+): Promise<LessonDraft> {
   const lines = handoverLines(draft.rehearsal.lab.world, outcome);
   if (lines.length === 0) return draft;
   const copy = await draft.rehearsal.freeze();
-  const rehearsal = await copy();
-  for (const line of lines) if (!(await rehearsal.lab.runSetup(line, false)).ok) return draft;
-  const away = distance(situationOf(rehearsal), outcome);
+  const dryRun = await copy();
+  for (const line of lines) if (!(await dryRun.lab.runSetup(line, false)).ok) return draft;
+  const away = distance(fingerprintOf(dryRun), outcome);
   if (away >= draft.distance) return draft;
   const { world, conductor } = draft.rehearsal.lab;
   const asides = [
-    ...untoldOutcomes(rehearsal, conductor.now),
-    ...(isUntold ? [] : newLeaders(world, rehearsal.lab.world)),
+    ...unreportedOutcomes(dryRun, conductor.now),
+    ...(isSilent ? [] : newLeaders(world, dryRun.lab.world)),
   ];
-  return { ...draft, rehearsal, pending: [...draft.pending, ...lines], asides, distance: away };
+  return {
+    ...draft,
+    rehearsal: dryRun,
+    pending: [...draft.pending, ...lines],
+    asides,
+    distance: away,
+  };
 }

@@ -2,7 +2,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
-import type { StepWish } from '../../projections/explanations/actions/offer.ts';
+import type { StepRequest } from '../../projections/explanations/actions/offer.ts';
 import { shown } from '../../projections/state/format.ts';
 import { touchedKeysWords } from '../../projections/topics/clients/request-words.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
@@ -10,7 +10,7 @@ import type { NodeId } from '../../tikv/ids.ts';
 
 /** `requests` are the requests that the step issued. */
 export function stepButtonLabel(
-  { client, step }: StepWish,
+  { client, step }: StepRequest,
   requests: readonly ClientRequest[],
 ): string {
   if (step.does === 'commit' || step.does === 'rollback' || step.does === 'scan') {

@@ -2,21 +2,21 @@
 
 // @ci
 import { expect, test } from 'vitest';
-import type { Lab } from '../../lab/lab.ts';
-import { heldKey } from '../../projections/pictures/cluster/replica-keys.ts';
+import type { ClusterLab } from '../../lab/lab.ts';
+import { replicaKey } from '../../projections/pictures/cluster/replica-keys.ts';
 import { replicasOn } from '../../projections/pictures/cluster/rows.ts';
-import { firstVisit } from '../../testing/harness/drivers/visitor.ts';
+import { firstVisit } from '../../testing/harness/drivers/new-user.ts';
 import { failuresOf } from '../check-scene.ts';
 import { playScene } from '../play-scene.ts';
 import { sceneFromRun } from './scene-from-run.ts';
 import { readSceneLink, writeSceneLink } from '../scene-link.ts';
 import { readScene } from '../scene-reader.ts';
-import { readSceneText, writeSceneText } from '../scene-text.ts';
-import { startInMemory } from '../../lab/in-memory.ts';
+import { readSceneText, writeSceneText } from '../scene-yaml.ts';
+import { startInMemory } from '../../lab/in-memory/in-memory.ts';
 
 const NAMED = { id: 'mine', title: 'What I did' };
 
-async function labAfter(lines: readonly string[]): Promise<Lab> {
+async function labAfter(lines: readonly string[]): Promise<ClusterLab> {
   const cluster = { clients: 2, settings: { 'network.latency': 20 } };
   const lab = await startInMemory({ seed: 5, cluster });
   for (const line of lines) expect(await lab.run(line)).toMatchObject({ ok: true });
@@ -25,9 +25,9 @@ async function labAfter(lines: readonly string[]): Promise<Lab> {
 
 test('four clicks become four actions and two turning points, and any action can be deleted', async () => {
   const lab = await firstVisit(5);
-  for (const wish of ['write', 'split', 'move', 'kill']) {
+  for (const request of ['write', 'split', 'move', 'kill']) {
     await lab.pass(1_847_769);
-    await lab.run(`try ${wish}`);
+    await lab.run(`try ${request}`);
     await lab.pass(2_000_123);
   }
   const result = await sceneFromRun(lab.conductor.recording(), { id: 'mine' });
@@ -106,7 +106,7 @@ test('a scene’s setup is checked, runs unseen, and fails at its line', async (
   // The picture does not highlight the setup's key as just written.
   const { world } = (await playScene(read.scene)).lab;
   const [replica] = replicasOn(world, 's1');
-  expect(heldKey(world, replica!, { space: 'raw', key: 'ann' }, world.at).state).toBe('applied');
+  expect(replicaKey(world, replica!, { space: 'raw', key: 'ann' }, world.at).state).toBe('applied');
   const failed = await playScene({ ...read.scene, setup: ['wait 1s', 'restart s1'] });
   expect(failed.steps).toMatchObject([{ ok: false, id: null, place: 'setup[1]' }]);
   expect(readScene({ ...source, setup: 'kill s9' })).toMatchObject({

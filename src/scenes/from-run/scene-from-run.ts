@@ -3,7 +3,7 @@
 
 import { assert, must } from '../../base/assert.ts';
 import { textOf, type Bytes } from '../../base/bytes.ts';
-import type { Lab } from '../../lab/lab.ts';
+import type { ClusterLab } from '../../lab/lab.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { mainText } from '../../language/authored.ts';
 import { t } from '../../language/translate.ts';
@@ -15,19 +15,19 @@ import type { Recording } from '../../sim/recording.ts';
 import { replayTo, type Cut } from '../../sim/replay.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import type { RegionId } from '../../tikv/ids.ts';
-import { isTimedOpening } from './episode-lines.ts';
-import { episodesOf, type Episode } from './episodes.ts';
+import { isTimedOpening } from './segment-lines.ts';
+import { runSegmentsOf, type RunSegment } from './segments.ts';
 import { pictureFor, regionHighlight } from './lesson-picture.ts';
 import { Reenactment, type OnProgress } from './reenact.ts';
-import { Rehearsal } from './rehearsal.ts';
-import { differences, situationOf, type Aspect } from './situation.ts';
+import { LessonDryRun } from './dry-run.ts';
+import { differences, fingerprintOf, type FingerprintAspect } from './fingerprint.ts';
 import { LONGEST_TITLE } from './step-texts.ts';
 import { playScene } from '../play-scene.ts';
 import { SCENE_FORMAT, type Scene, type SceneSource, type StepSource } from '../scene-format.ts';
 import { readSceneData, STEPS_MAX } from '../scene-reader.ts';
 import { clusterOf, failureWords, SceneRun } from '../scene-run.ts';
 
-export interface MadeScene {
+export interface GeneratedScene {
   readonly scene: Scene;
   /** The ways in which the lesson's end differs from the run's. They must be shown to the author. */
   readonly warnings: readonly string[];
@@ -52,22 +52,22 @@ export async function sceneFromRun(
   run: Recording,
   { id, title, until, view, region }: LessonOptions,
   onProgress?: OnProgress,
-): Promise<Read<MadeScene>> {
+): Promise<Read<GeneratedScene>> {
   const recording = until ? await recordingUntil(run, until) : run;
   const obstacle = obstacleIn(recording);
   if (obstacle !== null) return refuse(obstacle);
-  const episodes = await episodesOf(recording);
-  const miscount = countProblem(episodes.length - 1);
+  const segments = await runSegmentsOf(recording);
+  const miscount = countProblem(segments.length - 1);
   if (miscount !== null) return refuse(miscount);
-  const head = { ...headOf(recording, episodes, view), id };
+  const head = { ...headOf(recording, segments, view), id };
   const blank = readSceneData({ ...head, title: id, script: [{ id, say: id }] });
   if (!blank.ok) return blank;
   const plan = { edition: NEWEST_EDITION, seed: head.seed, cluster: clusterOf(blank.scene) };
-  const rehearsal = await Rehearsal.start(plan);
-  const unopened = await new SceneRun(blank.scene, rehearsal.lab).begin();
+  const dryRun = await LessonDryRun.start(plan);
+  const unopened = await new SceneRun(blank.scene, dryRun.lab).begin();
   if (unopened !== null) return refuse(failureWords(unopened));
   const isAboutSteps = head.picture === 'steps' || head.picture === 'race';
-  const draft = await new Reenactment(episodes, isAboutSteps, onProgress).search(rehearsal);
+  const draft = await new Reenactment(segments, isAboutSteps, onProgress).search(dryRun);
   if (!draft.ok) return draft;
   const { setup, script } = draft;
   const made = readSceneData({
@@ -77,12 +77,12 @@ export async function sceneFromRun(
     script: withUniqueIds(script),
   });
   if (!made.ok) return made;
-  const { outcome, startKeys } = must(episodes.at(-1), 'an episode');
+  const { outcome, startKeys } = must(segments.at(-1), 'an episode');
   const isFigure = familyOf(head.picture ?? null) === 'figure';
   const startKey = isFigure ? startKeys.get(region ?? 0) : undefined;
   const { hash, scene } = await playAndHighlight(made.scene, startKey);
   assert(hash === draft.hash, 'a lesson plays as it was rehearsed');
-  const warnings = differences(situationOf(draft.rehearsal), outcome).flatMap(warningAbout);
+  const warnings = differences(fingerprintOf(draft.rehearsal), outcome).flatMap(warningAbout);
   return { ok: true, scene, warnings: [...new Set(warnings)] };
 }
 
@@ -92,10 +92,10 @@ async function playAndHighlight(
   startKey: Bytes | undefined,
 ): Promise<{ readonly hash: string; readonly scene: Scene }> {
   const highlights: string[][] = [];
-  let running: Lab | null = null;
+  let running: ClusterLab | null = null;
   const { hash } = await playScene(scene, {
     onRecord: (lab) => (running = lab),
-    told: () =>
+    onStep: () =>
       highlights.push(running && startKey !== undefined ? regionHighlight(running, startKey) : []),
   });
   const script = scene.script.map((step, i) => ({ ...step, highlight: highlights[i] ?? [] }));
@@ -128,12 +128,12 @@ function countProblem(count: number): string | null {
 
 function headOf(
   { seed, cluster }: Recording,
-  episodes: readonly Episode[],
+  segments: readonly RunSegment[],
   view: ViewName | undefined,
 ): Omit<SceneSource, 'id' | 'title' | 'script'> {
   const { stores, clients, settings, broken = [], accounts = [] } = cluster;
-  const bank = bankAccounts(episodes);
-  const opening = must(episodes[0], 'an opening');
+  const bank = bankAccounts(segments);
+  const opening = must(segments[0], 'an opening');
   const isEmpty = opening.outcome.leaders.ofRegions.length === 0 || isTimedOpening(opening);
   return {
     format: SCENE_FORMAT,
@@ -147,12 +147,12 @@ function headOf(
       accounts: bank.length > 0 ? bank : accounts.map(textOf),
     },
     ...(isEmpty && { start: 'empty' }),
-    picture: pictureFor(episodes, view, bank.length > 0),
+    picture: pictureFor(segments, view, bank.length > 0),
   };
 }
 
 /** Returns the accounts if the run is a bank example, or an empty list if the user wrote other keys or changed the total. */
-function bankAccounts([opening, ...actions]: readonly Episode[]): string[] {
+function bankAccounts([opening, ...actions]: readonly RunSegment[]): string[] {
   const accounts = (opening?.unseen ?? []).flatMap(({ command, mark }) =>
     mark?.role === 'setup' && command.type === 'request' && command.request.type === 'put'
       ? command.request.key
@@ -186,7 +186,7 @@ const withUniqueIds = (script: readonly StepSource[]): StepSource[] =>
     return earlier === 0 ? step : { ...step, id: `${step.id}-${earlier + 1}` };
   });
 
-function warningAbout(aspect: Aspect): string[] {
+function warningAbout(aspect: FingerprintAspect): string[] {
   switch (aspect) {
     case 'keys':
       return [t('The lesson ends with other keys or values than your run.')];

@@ -2,17 +2,17 @@
 
 import { clipped } from '../../base/printable.ts';
 import { inEnglish, paragraph, t } from '../../language/translate.ts';
-import { standing } from '../../projections/explanations/narrator/faults.ts';
-import type { Kind, Words } from '../../projections/explanations/narrator/told.ts';
+import { narrateStatus } from '../../projections/explanations/narrator/faults.ts';
+import type { NarrationKind, Wording } from '../../projections/explanations/narrator/narration.ts';
 import { storyOf } from '../../projections/explanations/story/story.ts';
 import { nodeName } from '../../projections/state/format.ts';
-import { hasLoad, leaderOf } from '../../projections/topics/cluster/questions.ts';
+import { hasLoad, leaderOf } from '../../projections/topics/cluster/selectors.ts';
 import { mapRegions } from '../../projections/topics/cluster/region-map.ts';
 import type { StepSource } from '../scene-format.ts';
 import { LONGEST_SAY } from '../scene-reader.ts';
 import { buttonOf } from './buttons.ts';
-import { isReload, type Episode } from './episodes.ts';
-import type { Rehearsal } from './rehearsal.ts';
+import { isReload, type RunSegment } from './segments.ts';
+import type { LessonDryRun } from './dry-run.ts';
 import {
   emptyTableWords,
   expiryWords,
@@ -24,7 +24,7 @@ import {
 export const LONGEST_TITLE = 80;
 
 /** These headlines describe the cluster without mentioning the action. */
-const GENERAL: ReadonlySet<Kind> = new Set([
+const GENERAL: ReadonlySet<NarrationKind> = new Set([
   'calm',
   'news',
   'traffic',
@@ -36,96 +36,99 @@ const GENERAL: ReadonlySet<Kind> = new Set([
 
 /** The step in which an action is taken. */
 export function actionStep(
-  rehearsal: Rehearsal,
-  episode: Episode,
+  dryRun: LessonDryRun,
+  segment: RunSegment,
   lines: readonly string[],
-  asides: readonly string[],
+  sideNotes: readonly string[],
 ): StepSource {
-  const action = buttonOf(episode);
-  if (action === null) return outcomeStep(rehearsal, asides);
-  const told = rehearsal.told();
-  const name = inEnglish(() => buttonOf(episode)?.label ?? '');
+  const action = buttonOf(segment);
+  if (action === null) return outcomeStep(dryRun, sideNotes);
+  const narration = dryRun.narration();
+  const name = inEnglish(() => buttonOf(segment)?.label ?? '');
   const id =
     name
       .toLowerCase()
       .match(/[a-z][a-z\d]*/g)
       ?.join('-')
       .slice(0, 36)
-      .replace(/-$/, '') ?? told.kind;
+      .replace(/-$/, '') ?? narration.kind;
   const step = { id, action, do: lines };
-  if (episode.commands.some(isReload))
+  if (segment.commands.some(isReload))
     return {
       ...step,
       ...textsOf(
         {
           what: t('Every computer lost power.'),
-          then: paragraph([told.what, told.then]),
+          then: paragraph([narration.what, narration.then]),
         },
-        asides,
+        sideNotes,
       ),
     };
-  const story = storyOf(rehearsal.lab.world, {
-    voiceAt: () => ({ actor: 'you', isRuleSecret: false }),
+  const story = storyOf(dryRun.lab.world, {
+    perspectiveAt: () => ({ actor: 'you', isRuleSecret: false }),
   });
-  const deed =
-    told.then === null || GENERAL.has(told.kind)
+  const actionEvent =
+    narration.then === null || GENERAL.has(narration.kind)
       ? story.find(({ kind }) => kind === 'action')
       : undefined;
-  const { world } = rehearsal.lab;
-  const verdict = verdictSentences(world, told);
+  const { world } = dryRun.lab;
+  const verdict = verdictSentences(world, narration);
   // The verdict matters more than the explanation of an ordinary commit, but the end of a wait must be reported.
   const isRoutine =
-    told.kind === 'finished' && !hasEndedWait(world, world.deeds.list.at(-1)?.at ?? 0);
-  const reason = isRoutine && verdict.length > 0 ? null : told.then;
+    narration.kind === 'finished' && !hasEndedWait(world, world.deeds.list.at(-1)?.at ?? 0);
+  const reason = isRoutine && verdict.length > 0 ? null : narration.then;
   // The narrator would name a buffered write's author twice, as a transaction and as a client.
-  const write = plainWrite(world, told.what);
-  const what = write?.isBuffered ? write.title : told.what;
-  const words = { what, then: paragraph([deed?.text ?? null, reason]) };
-  return { ...step, ...textsOf(words, asides, verdict) };
+  const write = plainWrite(world, narration.what);
+  const what = write?.isBuffered ? write.title : narration.what;
+  const words = { what, then: paragraph([actionEvent?.text ?? null, reason]) };
+  return { ...step, ...textsOf(words, sideNotes, verdict) };
 }
 
 /** `first` is the lesson's first action. */
 export function openingStep(
-  rehearsal: Rehearsal,
-  asides: readonly string[],
+  dryRun: LessonDryRun,
+  sideNotes: readonly string[],
   isAboutSteps: boolean,
-  first: Episode | undefined,
+  first: RunSegment | undefined,
 ): StepSource {
   const words = isAboutSteps
-    ? emptyTableWords(rehearsal.lab.world, first?.wish?.type === 'step')
+    ? emptyTableWords(dryRun.lab.world, first?.request?.type === 'step')
     : null;
   return words
-    ? { id: 'start', ...textsOf(words, asides) }
-    : restingStep('start', rehearsal, asides);
+    ? { id: 'start', ...textsOf(words, sideNotes) }
+    : restingStep('start', dryRun, sideNotes);
 }
 
 /** A step for the time that the user let pass in the Transactions tab. */
-export function pauseStep(rehearsal: Rehearsal, asides: readonly string[]): StepSource {
-  const words = expiryWords(rehearsal.lab.world);
-  return words ? { id: 'expired', ...textsOf(words, asides) } : outcomeStep(rehearsal, asides);
+export function pauseStep(dryRun: LessonDryRun, sideNotes: readonly string[]): StepSource {
+  const words = expiryWords(dryRun.lab.world);
+  return words ? { id: 'expired', ...textsOf(words, sideNotes) } : outcomeStep(dryRun, sideNotes);
 }
 
 /** A step in which only time passes. */
-export function outcomeStep(rehearsal: Rehearsal, asides: readonly string[]): StepSource {
-  const told = rehearsal.told();
-  return { id: told.kind, ...textsOf(told, asides, verdictSentences(rehearsal.lab.world, told)) };
+export function outcomeStep(dryRun: LessonDryRun, sideNotes: readonly string[]): StepSource {
+  const narration = dryRun.narration();
+  return {
+    id: narration.kind,
+    ...textsOf(narration, sideNotes, verdictSentences(dryRun.lab.world, narration)),
+  };
 }
 
 /** A step that follows hidden lines. It describes the cluster, because the latest headline would be about those lines. */
 export function restingStep(
   id: string,
-  rehearsal: Rehearsal,
-  asides: readonly string[],
+  dryRun: LessonDryRun,
+  sideNotes: readonly string[],
 ): StepSource {
-  const { world } = rehearsal.lab;
+  const { world } = dryRun.lab;
   const leaders = mapRegions(world).map((region) => leaderOf(world, region.id)?.store);
   const [leader] = leaders;
   if (leader === undefined || leaders.includes(undefined) || hasLoad(world))
-    return { ...outcomeStep(rehearsal, asides), id };
-  const { what, then } = standing(world);
+    return { ...outcomeStep(dryRun, sideNotes), id };
+  const { what, then } = narrateStatus(world);
   const led =
     leaders.length === 1 ? t('{store} is their leader.', { store: nodeName(leader) }) : null;
-  return { id, ...textsOf({ what, then: then ?? led }, asides) };
+  return { id, ...textsOf({ what, then: then ?? led }, sideNotes) };
 }
 
 /** Matches a word that a lesson would parse as a placeholder or mark. Only user-entered keys and values look like that. */
@@ -136,13 +139,13 @@ const SAY_MAX = LONGEST_SAY - LONGEST_TITLE;
 
 /** Words that match `MARKUP` are bound to names so that they stay literal. The verdict's reason is dropped if too long. */
 function textsOf(
-  { what, then: reason }: Words,
-  asides: readonly string[],
+  { what, then: reason }: Wording,
+  sideNotes: readonly string[],
   verdict: readonly string[] = [],
 ): Pick<StepSource, 'title' | 'say' | 'bind'> {
-  const told = [reason, ...asides.filter((aside) => !reason?.includes(aside))];
-  const whole = paragraph([...told, ...verdict]);
-  const then = whole.length <= SAY_MAX ? whole : paragraph([...told, ...verdict.slice(0, 1)]);
+  const narration = [reason, ...sideNotes.filter((aside) => !reason?.includes(aside))];
+  const whole = paragraph([...narration, ...verdict]);
+  const then = whole.length <= SAY_MAX ? whole : paragraph([...narration, ...verdict.slice(0, 1)]);
   const bind: Record<string, string> = {};
   const literal = (text: string): string =>
     text.replace(MARKUP, (word) => {

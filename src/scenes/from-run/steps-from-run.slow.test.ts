@@ -1,11 +1,11 @@
 // Tests that a run with manual steps keeps their modes, expressions and held commits when saved as a lesson or a demo.
 
 import { expect, test } from 'vitest';
-import type { Lab } from '../../lab/lab.ts';
+import type { ClusterLab } from '../../lab/lab.ts';
 import { MODES } from '../../sim/mark.ts';
 import { runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { savedLesson, tableOf } from '../../testing/harness/drivers/saved-lesson.ts';
-import { firstVisit } from '../../testing/harness/drivers/visitor.ts';
+import { firstVisit } from '../../testing/harness/drivers/new-user.ts';
 import { demoFromRun } from './demo-from-run.ts';
 
 const RUNS = Object.entries({
@@ -36,7 +36,7 @@ const RUNS = Object.entries({
   ],
 });
 
-async function played(lines: readonly string[]): Promise<Lab> {
+async function played(lines: readonly string[]): Promise<ClusterLab> {
   const lab = await firstVisit(5);
   for (const line of lines) await runAll(lab, [line, 'settle']);
   return lab;
@@ -135,7 +135,7 @@ test('requests that were typed at once are not told as uncommitted after their c
 });
 
 /** Reloads the page, and goes on as soon as there is a leader. */
-async function reload(run: Lab): Promise<void> {
+async function reload(run: ClusterLab): Promise<void> {
   await run.conductor.give({ type: 'power-cut', kept: [] });
   await runAll(run, ['wait until regions().every(r => r.leader != null)']);
 }

@@ -2,22 +2,25 @@
 // and at the moment that best matches the state in which the user acted next.
 
 import { must } from '../../base/assert.ts';
-import type { Kind, Told } from '../../projections/explanations/narrator/told.ts';
-import { isSettled } from '../../projections/topics/clients/standing.ts';
-import { hasLoad } from '../../projections/topics/cluster/questions.ts';
+import type {
+  NarrationKind,
+  Narration,
+} from '../../projections/explanations/narrator/narration.ts';
+import { isSettled } from '../../projections/topics/clients/client-status.ts';
+import { hasLoad } from '../../projections/topics/cluster/selectors.ts';
 import { SECOND, type Micros } from '../../tikv/ids.ts';
-import type { Episode } from './episodes.ts';
-import type { Rehearsal } from './rehearsal.ts';
+import type { RunSegment } from './segments.ts';
+import type { LessonDryRun } from './dry-run.ts';
 import {
   CLOSE_ENOUGH,
   differInHousekeepingOnly,
   distance,
-  situationOf,
-  type Situation,
-} from './situation.ts';
-import { conditionsMet, firstMet, roundDuration, unitOf } from './waits.ts';
+  fingerprintOf,
+  type Fingerprint,
+} from './fingerprint.ts';
+import { conditionsMet, firstMet, roundDuration, roundingUnit } from './waits.ts';
 
-export interface Stop {
+export interface LessonStop {
   /** The condition or duration to wait for, or null to stop as soon as the action's lines have run. */
   readonly until: string | null;
   readonly within: string;
@@ -26,7 +29,7 @@ export interface Stop {
 }
 
 interface Stops {
-  readonly stops: Stop[];
+  readonly stops: LessonStop[];
   /** The distance between the last stop's fingerprint and the run's. */
   readonly distance: number;
 }
@@ -34,16 +37,16 @@ interface Stops {
 interface Moment {
   /** The time since the action. */
   readonly time: Micros;
-  readonly told: Told;
+  readonly narration: Narration;
   readonly met: ReadonlySet<string>;
   /** Whether a condition has just become true. Other moments can be reached only by waiting for a duration. */
   readonly isNew: boolean;
-  readonly situation: Situation;
+  readonly situation: Fingerprint;
   readonly distance: number;
 }
 
 /** These headlines get a step although the action is not over yet. */
-const TURNING_POINTS: ReadonlySet<Kind> = new Set([
+const TURNING_POINTS: ReadonlySet<NarrationKind> = new Set([
   'leader-out',
   'key-leader-out',
   'pd-out',
@@ -60,28 +63,28 @@ const TURNING_POINTS: ReadonlySet<Kind> = new Set([
   'joined',
 ]);
 /** These headlines say nothing about the action. */
-const BACKGROUND: ReadonlySet<Kind> = new Set(['calm', 'news', 'traffic']);
+const BACKGROUND: ReadonlySet<NarrationKind> = new Set(['calm', 'news', 'traffic']);
 
 /** Timers are out of phase with those of the run, so the same outcome may take this much longer. */
 const SLACK: Micros = 6 * SECOND;
 /** A load needs some seconds to show its effect, and traffic would never come to rest by itself. */
 const LOAD_SHOWN = { least: 5 * SECOND, most: 30 * SECOND } as const;
 /** A load changes the world thousands of times a second, so the conditions are checked only at this interval. */
-const LOAD_GLANCE: Micros = SECOND / 100;
+const LOAD_POLL_INTERVAL: Micros = SECOND / 100;
 const USUAL_WITHIN: Micros = 30 * SECOND;
 
 /** Continues the dry run after the action. At most `turns` stops come before the last one. */
 export async function findStops(
-  rehearsal: Rehearsal,
-  episode: Episode,
+  dryRun: LessonDryRun,
+  segment: RunSegment,
   turns: number,
 ): Promise<Stops> {
-  if (!episode.isByHand) return stopsAmong(await watch(rehearsal, episode), turns);
-  const settled = await settle(rehearsal, episode);
-  const away = distance(situationOf(rehearsal), episode.outcome);
+  if (!segment.isByHand) return stopsAmong(await watch(dryRun, segment), turns);
+  const settled = await settle(dryRun, segment);
+  const away = distance(fingerprintOf(dryRun), segment.outcome);
   if (away <= CLOSE_ENOUGH || turns <= 0) return { stops: [settled], distance: away };
   // The user let time pass after the step, for example so that a lock would expire.
-  const later = stopsAmong(await watch(rehearsal, episode), 0);
+  const later = stopsAmong(await watch(dryRun, segment), 0);
   const stops = later.stops.filter(({ until }) => until !== null);
   return { stops: [settled, ...stops], distance: later.distance };
 }
@@ -91,11 +94,11 @@ function stopsAmong(moments: readonly Moment[], turns: number): Stops {
   const closest = moments.filter((each) => each.distance === least);
   const first = must(closest[0], 'a moment');
   const end = closest.find(({ isNew, time }) => isNew && time <= first.time + SECOND) ?? first;
-  const stops: Stop[] = [];
-  const kinds = new Set([...BACKGROUND, end.told.kind]);
+  const stops: LessonStop[] = [];
+  const kinds = new Set([...BACKGROUND, end.narration.kind]);
   let from = 0;
   for (const [i, moment] of moments.slice(0, moments.indexOf(end) + 1).entries()) {
-    const { kind, pace } = moment.told;
+    const { kind, pace } = moment.narration;
     const isTurn = (TURNING_POINTS.has(kind) || pace === 'rest') && !kinds.has(kind);
     if (moment !== end && !(isTurn && stops.length < turns)) continue;
     const condition = firstMet(
@@ -117,21 +120,24 @@ function stopsAmong(moments: readonly Moment[], turns: number): Stops {
 }
 
 /** Waits as the Transactions tab does. `try step` has done so already. */
-async function settle({ lab }: Rehearsal, { wish, commands }: Episode): Promise<Stop> {
+async function settle(
+  { lab }: LessonDryRun,
+  { request, commands }: RunSegment,
+): Promise<LessonStop> {
   const { world, conductor } = lab;
   const within = roundDuration(USUAL_WITHIN);
   const isHeld = commands[0]?.command.type === 'continue-commit';
-  if (wish?.type === 'step' || (!isHeld && isSettled(world))) return { until: null, within };
+  if (request?.type === 'step' || (!isHeld && isSettled(world))) return { until: null, within };
   const settles = await conductor.advance(conductor.now + SLACK, () => isSettled(world));
   // Untranslated: it is a condition.
   return { until: settles ? 'settled()' : roundDuration(SLACK), within };
 }
 
 async function watch(
-  rehearsal: Rehearsal,
-  { outcome, lasted, settledAfter }: Episode,
+  dryRun: LessonDryRun,
+  { outcome, lasted, settledAfter }: RunSegment,
 ): Promise<Moment[]> {
-  const { world, conductor } = rehearsal.lab;
+  const { world, conductor } = dryRun.lab;
   const began = conductor.now;
   const isLoaded = hasLoad(world);
   const earliest = isLoaded ? Math.min(lasted, LOAD_SHOWN.least) : 0;
@@ -141,15 +147,15 @@ async function watch(
   let changes = -1;
   const note = (isNew: boolean): void => {
     const time = conductor.now - began;
-    const told = rehearsal.told();
-    const situation = situationOf(rehearsal, told);
-    const away = time < earliest ? Infinity : distance(situation, outcome);
-    moments.push({ time, told, met, isNew, situation, distance: away });
+    const narration = dryRun.narration();
+    const fingerprint = fingerprintOf(dryRun, narration);
+    const away = time < earliest ? Infinity : distance(fingerprint, outcome);
+    moments.push({ time, narration, met, isNew, situation: fingerprint, distance: away });
     // A condition may follow soon, and reads better than a duration.
     if (away === 0) latest = Math.min(latest, isNew || isLoaded ? time : time + SECOND);
   };
   const isOver = (): boolean => conductor.now - began >= latest;
-  const look = (): boolean => {
+  const poll = (): boolean => {
     if (changes === world.changes) return false;
     changes = world.changes;
     const now = conditionsMet(world);
@@ -159,15 +165,15 @@ async function watch(
     return isOver();
   };
   if (world.traffic.lastLoad !== null && isLoaded) latest = Math.min(latest, LOAD_SHOWN.most);
-  look();
+  poll();
   if (isLoaded) {
-    for (let time = LOAD_GLANCE; !isOver(); time += LOAD_GLANCE) {
+    for (let time = LOAD_POLL_INTERVAL; !isOver(); time += LOAD_POLL_INTERVAL) {
       await conductor.advance(began + time);
-      if (!look() && time % SECOND === 0) note(false);
+      if (!poll() && time % SECOND === 0) note(false);
     }
   } else {
-    for (let time = unitOf(0); !isOver(); time += unitOf(time))
-      if (!(await conductor.advance(began + time, look))) note(false);
+    for (let time = roundingUnit(0); !isOver(); time += roundingUnit(time))
+      if (!(await conductor.advance(began + time, poll))) note(false);
   }
   return moments;
 }

@@ -1,7 +1,7 @@
 // Writes the sentences about transactions that a generated lesson adds to the narrator's headline.
 
 import { t } from '../../language/translate.ts';
-import type { Told, Words } from '../../projections/explanations/narrator/told.ts';
+import type { Narration, Wording } from '../../projections/explanations/narrator/narration.ts';
 import { writeWords } from '../../projections/explanations/narrator/buffered-writes.ts';
 import { BALANCE } from '../../projections/explanations/actions/offer.ts';
 import { missingAccounts } from '../../projections/explanations/actions/step-offer.ts';
@@ -13,12 +13,12 @@ import { unitsOf } from '../../projections/topics/attempts/units.ts';
 import { verdictWords } from '../../projections/topics/attempts/verdict-words.ts';
 import { verdictOf } from '../../projections/topics/attempts/verdict.ts';
 import { keysOrCount, touchedKeysWords } from '../../projections/topics/clients/request-words.ts';
-import { operationOfDeed, stepAround } from '../../projections/topics/clients/step-requests.ts';
+import { operationOfCommand, stepAround } from '../../projections/topics/clients/step-requests.ts';
 import { heldLocks, txnOf } from '../../projections/topics/transactions/transaction.ts';
 import type { Micros } from '../../tikv/ids.ts';
 
 /** The table shows no stores, so its first slide describes the keys. Returns null once a transaction has begun. */
-export function emptyTableWords(world: World, startsByHand: boolean): Words | null {
+export function emptyTableWords(world: World, startsByHand: boolean): Wording | null {
   const { rows, stacks } = stepsTable(world, world.at);
   if (rows.some(({ type }) => type !== 'gap' && type !== 'incident')) return null;
   const values = stacks.flatMap(({ key, versions }) => {
@@ -39,9 +39,9 @@ export function emptyTableWords(world: World, startsByHand: boolean): Words | nu
 }
 
 /** The verdict and its reason, at the moment at which the Transactions tab would announce them. */
-export function verdictSentences(world: World, told: Told): string[] {
+export function verdictSentences(world: World, narration: Narration): string[] {
   const verdict = verdictOf(world, unitsOf(world));
-  if (verdict === null || stepsHeadline(world, told) === null) return [];
+  if (verdict === null || stepsHeadline(world, narration) === null) return [];
   return verdictWords(verdict).filter((sentence) => sentence !== '');
 }
 
@@ -56,8 +56,8 @@ export function plainWrite(
   world: World,
   headline: string,
 ): { readonly title: string; readonly isBuffered: boolean } | null {
-  const deed = world.deeds.list.at(-1);
-  const asked = deed && operationOfDeed(world, deed);
+  const command = world.deeds.list.at(-1);
+  const asked = command && operationOfCommand(world, command);
   if (!asked || writeWords(world, asked)?.what !== headline) return null;
   const writer = txnOf(world, asked.txnTs ?? -1);
   const isBuffered = asked.request.type !== 'commit';
@@ -74,7 +74,7 @@ export function plainWrite(
 }
 
 /** Describes the expired locks, or returns null if there are none. The narrator would only repeat how they were left. */
-export function expiryWords(world: World): Words | null {
+export function expiryWords(world: World): Wording | null {
   const expired = heldLocks(world).filter(({ isExpired }) => isExpired);
   if (expired.length === 0) return null;
   return {

@@ -13,7 +13,7 @@ import {
   leaderOf,
   replicasOf,
   storesOf,
-} from '../../projections/topics/cluster/questions.ts';
+} from '../../projections/topics/cluster/selectors.ts';
 import { heldLocks } from '../../projections/topics/transactions/transaction.ts';
 import { SECOND, type Micros } from '../../tikv/ids.ts';
 import { LONGEST_WAIT } from '../scene-format.ts';
@@ -106,13 +106,13 @@ export const waitLine = (until: string, within: string): string =>
   durationOf(until) === null ? `wait until ${until} within ${within}` : `wait ${until}`;
 
 /** The unit to which a duration of this length is rounded. */
-export function unitOf(time: Micros): Micros {
+export function roundingUnit(time: Micros): Micros {
   if (time < SECOND / 5) return SECOND / 100;
   return time < 2 * SECOND ? SECOND / 10 : SECOND;
 }
 
 /** Formats a rounded duration, such as `40ms`, `1.5s` or `12s`. */
 export function roundDuration(time: Micros, round: (units: number) => number = Math.round): string {
-  const unit = unitOf(time);
+  const unit = roundingUnit(time);
   return printDuration(Math.min(LONGEST_WAIT, Math.max(1, round(time / unit)) * unit));
 }

@@ -1,13 +1,13 @@
 // Puts a suggested question into a lesson's text.
 
 import { addToStep, type TextEdit } from '../draft-steps.ts';
-import type { Suggestion } from './suggest-questions.ts';
+import type { QuestionSuggestion } from './suggest-questions.ts';
 
 /** Returns the edits for the step at `index` and those before it, or null if the result could not be read. */
 export function addSuggestion(
   text: string,
   index: number,
-  { fields, earlier = [] }: Suggestion,
+  { fields, earlier = [] }: QuestionSuggestion,
 ): TextEdit[] | null {
   const edits = [
     ...earlier.map((step) => addToStep(text, step.index, step.wording)),

@@ -4,17 +4,17 @@ import { printCommand } from '../../lab/commands/print-command.ts';
 import { durationOf } from '../../lab/syntax/read-duration.ts';
 import { t } from '../../language/translate.ts';
 import { duration, type WithPds } from '../../projections/state/format.ts';
-import type { Unit } from '../../projections/topics/attempts/units.ts';
+import type { WorkUnit } from '../../projections/topics/attempts/units.ts';
 import { requestWords } from '../../projections/topics/clients/request-words.ts';
-import { commandClause, commandMark } from '../../projections/topics/commands/all.ts';
-import { givenAlone } from '../../projections/topics/commands/given.ts';
+import { commandClause, commandMark } from '../../projections/topics/commands/command-words.ts';
+import { issuedAlone } from '../../projections/topics/commands/issued-command.ts';
 import type { Command } from '../../sim/command.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import { isDeedOf } from '../step-deeds.ts';
-import type { Principle } from './principles.ts';
+import { isActionOf } from '../step-actions.ts';
+import type { AnswerTakeaway } from './takeaways.ts';
 import type { StepFacts } from './step-facts.ts';
 
-export interface Choice {
+export interface QuestionChoice {
   readonly id: string;
   readonly text: string;
   /** A sentence that states this answer, used if it is correct. */
@@ -23,15 +23,15 @@ export interface Choice {
   readonly flaw?: string;
 }
 
-export interface Explanation {
+export interface AnswerExplanation {
   /** The reason for the correct answer in this run. */
   readonly reason: string | null;
-  readonly principle: Principle | null;
+  readonly principle: AnswerTakeaway | null;
 }
 
-export interface Candidate {
+export interface DraftQuestion {
   readonly question: string;
-  readonly choices: readonly Choice[];
+  readonly choices: readonly QuestionChoice[];
   /** An expression that gives the id of the right choice. */
   readonly answer: string;
   readonly interest: number;
@@ -40,11 +40,11 @@ export interface Candidate {
   /** Whether the question itself describes everything that the step does. */
   readonly needsNoPremise?: boolean;
   /** Only the questions about a transaction's reads and commits have one. */
-  readonly explanation?: Explanation & { readonly unit: Unit };
+  readonly explanation?: AnswerExplanation & { readonly unit: WorkUnit };
 }
 
 /** How much a class learns from a question. The editor offers the highest first. */
-export const INTEREST = {
+export const PRIORITY = {
   isolation: 6,
   surprise: 5,
   election: 4,
@@ -53,7 +53,7 @@ export const INTEREST = {
   routine: 1,
 } as const;
 
-export const lengthOf = ({ before, after }: StepFacts): Micros => after.at - before.at;
+export const stepDuration = ({ before, after }: StepFacts): Micros => after.at - before.at;
 
 /** Whether the step breaks or repairs something, so that a class may expect a change. */
 export const isDisturbed = ({ commands }: StepFacts): boolean =>
@@ -71,12 +71,12 @@ export function whenWords(facts: StepFacts, hasChanged: boolean, ifWaiting?: str
   const isTimed = !hasChanged || durationOf(facts.step.until ?? '') !== null;
   const untimed = facts.commands.every(isChance) ? ifWaiting : t('afterward');
   if (!isTimed && untimed !== undefined) return untimed;
-  return t('after {time} (context: who will lead then)', { time: duration(lengthOf(facts)) });
+  return t('after {time} (context: who will lead then)', { time: duration(stepDuration(facts)) });
 }
 
 function clauseOf(command: Command, world: WithPds): string {
   if (command.type === 'outside') return t('a program called {rpc}', { rpc: command.rpc });
-  if (command.type !== 'request') return commandClause(givenAlone(command, world), t('we'));
+  if (command.type !== 'request') return commandClause(issuedAlone(command, world), t('we'));
   const operation = requestWords(command.request);
   return t('{client} asked to {operation}', { client: command.client, operation });
 }
@@ -87,21 +87,21 @@ const inSequence = (clauses: readonly string[]): string =>
 /** Returns ways to say what the step is about to do, the most complete first. A step that only waits needs no words. */
 export function premisesOf(
   { step, commands, world }: StepFacts,
-  { needsRequests, needsNoPremise }: Candidate,
+  { needsRequests, needsNoPremise }: DraftQuestion,
 ): string[] {
   const all = commands.filter((command) => !isChance(command));
   if (all.length === 0 || needsNoPremise) return [''];
-  const told = (command: Command): string => clauseOf(command, world);
-  const deeds = all.filter((command) => isDeedOf(step, printCommand(command)));
-  const count = deeds.filter(({ type }) => type === 'request').length;
-  const counted = deeds.map((command) =>
+  const describe = (command: Command): string => clauseOf(command, world);
+  const actions = all.filter((command) => isActionOf(step, printCommand(command)));
+  const count = actions.filter(({ type }) => type === 'request').length;
+  const counted = actions.map((command) =>
     command.type === 'request' && count > 1
       ? t('we sent {count} requests', { count })
-      : told(command),
+      : describe(command),
   );
-  return [all.map(told), deeds.map(told), needsRequests ? [] : [...new Set(counted)]]
+  return [all.map(describe), actions.map(describe), needsRequests ? [] : [...new Set(counted)]]
     .filter((clauses) => clauses.length > 0)
-    .map((clauses) => t('Suppose {deeds}.', { deeds: inSequence(clauses) }));
+    .map((clauses) => t('Suppose {actions}.', { actions: inSequence(clauses) }));
 }
 
 interface Counts {
@@ -117,7 +117,7 @@ export function countChoices(
   { index }: StepFacts,
   { was, now, least, most = Infinity }: Counts,
   verdictOf: (count: number) => string,
-): Choice[] {
+): QuestionChoice[] {
   const side = index % 2 === 0 ? 1 : -1;
   const neighbors = [now + side, was + side, now - side, was - side].filter(
     (count) => count >= least && count <= most,

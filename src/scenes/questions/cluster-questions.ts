@@ -2,23 +2,23 @@
 
 import { t } from '../../language/translate.ts';
 import { nameIn, nodeName } from '../../projections/state/format.ts';
-import { storesOf } from '../../projections/topics/cluster/questions.ts';
+import { storesOf } from '../../projections/topics/cluster/selectors.ts';
 import type { Command } from '../../sim/command.ts';
 import { SECOND, type NodeId } from '../../tikv/ids.ts';
 import {
   countChoices,
-  INTEREST,
+  PRIORITY,
   isDisturbed,
-  lengthOf,
+  stepDuration,
   whenWords,
-  type Candidate,
-  type Choice,
+  type DraftQuestion,
+  type QuestionChoice,
 } from './candidate.ts';
 import type { RegionFacts, StepFacts } from './step-facts.ts';
 import { faultOf } from '../../sim/commands/all.ts';
 import { bringsBack, soleTargetOf } from '../../sim/commands/fault.ts';
 
-export function clusterQuestions(facts: StepFacts): Candidate[] {
+export function clusterQuestions(facts: StepFacts): DraftQuestion[] {
   const pairs = facts.before.regions.flatMap((was) =>
     facts.after.regions.filter(({ id }) => id === was.id).map((now) => ({ was, now })),
   );
@@ -40,7 +40,7 @@ interface RegionChange {
 /** A question has at most five options, and one of them is “Nobody”. */
 const NODES_MAX = 4;
 
-function leaderChoices({ world }: StepFacts, nodes: readonly (NodeId | null)[]): Choice[] {
+function leaderChoices({ world }: StepFacts, nodes: readonly (NodeId | null)[]): QuestionChoice[] {
   const offered = [...new Set(nodes)].filter((node) => node !== null).slice(0, NODES_MAX);
   return [
     ...offered.toSorted().map((id) => {
@@ -65,7 +65,8 @@ const picksLeader = (command: Command): boolean =>
 
 /** If no election happened, the question is useful only if there was both a reason and enough time for one. */
 const couldElect = (facts: StepFacts, leader: NodeId | null): boolean =>
-  (isDisturbed(facts) || leader === null) && lengthOf(facts) >= (leader === null ? 2 : 1) * SECOND;
+  (isDisturbed(facts) || leader === null) &&
+  stepDuration(facts) >= (leader === null ? 2 : 1) * SECOND;
 
 const isElected = ({ was, now }: RegionChange): boolean =>
   now.leader !== null && now.leader !== was.leader;
@@ -75,7 +76,7 @@ const nextWord = (): string => t('next (context: who will lead next)');
 const pdMembers = ({ world }: StepFacts): NodeId[] =>
   Object.values(world.nodes).flatMap(({ id, kind }) => (kind === 'pd' ? id : []));
 
-function whoLeads(facts: StepFacts, { was, now }: RegionChange): Candidate[] {
+function whoLeads(facts: StepFacts, { was, now }: RegionChange): DraftQuestion[] {
   const isNew = isElected({ was, now });
   const isShown =
     was.candidates.join() === now.leader ||
@@ -93,16 +94,16 @@ function whoLeads(facts: StepFacts, { was, now }: RegionChange): Candidate[] {
           : t('Who will lead Region {region} {when}?', { region: now.id, when }),
       choices: leaderChoices(facts, runningAmong(facts, [now.leader, was.leader, ...now.voters])),
       answer: `leader('r${now.id}') ?? 'nobody'`,
-      interest: now.leader === was.leader ? INTEREST.afterFault : INTEREST.election,
+      interest: now.leader === was.leader ? PRIORITY.afterFault : PRIORITY.election,
     },
   ];
 }
 
 /** If the picture or the command shows which store is trying to lead, a class can still predict whether it will. */
-function anyLeader(facts: StepFacts, { was, now }: RegionChange): Candidate[] {
+function anyLeader(facts: StepFacts, { was, now }: RegionChange): DraftQuestion[] {
   const isNew = isElected({ was, now });
   const isTried = was.candidates.length > 0 || facts.commands.some(picksLeader);
-  if (!isTried || (!isNew && lengthOf(facts) < SECOND)) return [];
+  if (!isTried || (!isNew && stepDuration(facts) < SECOND)) return [];
   const region = now.id;
   const old = was.leader === null ? 'null' : `null, '${was.leader}'`;
   return [
@@ -116,12 +117,12 @@ function anyLeader(facts: StepFacts, { was, now }: RegionChange): Candidate[] {
         { id: 'no', text: t('No'), verdict: t('There is no new leader.') },
       ],
       answer: `[${old}].includes(leader('r${region}')) ? 'no' : 'yes'`,
-      interest: INTEREST.change,
+      interest: PRIORITY.change,
     },
   ];
 }
 
-function rivalLeaders(facts: StepFacts, { was, now }: RegionChange): Candidate[] {
+function rivalLeaders(facts: StepFacts, { was, now }: RegionChange): DraftQuestion[] {
   const isOldRunning = runningAmong(facts, [was.leader]).length > 0;
   if (!isElected({ was, now }) || !isOldRunning || !facts.after.hasFault) return [];
   const answer = `leaders('r${now.id}').length`;
@@ -139,12 +140,12 @@ function rivalLeaders(facts: StepFacts, { was, now }: RegionChange): Candidate[]
         ),
       ),
       answer,
-      interest: right > 1 ? INTEREST.surprise : INTEREST.change,
+      interest: right > 1 ? PRIORITY.surprise : PRIORITY.change,
     },
   ];
 }
 
-function roleOnReturn(facts: StepFacts, { now }: RegionChange): Candidate[] {
+function roleOnReturn(facts: StepFacts, { now }: RegionChange): DraftQuestion[] {
   return facts.commands.flatMap((command) => {
     const fault = faultOf(command);
     const store = fault !== null && bringsBack(fault) ? soleTargetOf(fault) : null;
@@ -165,12 +166,12 @@ function roleOnReturn(facts: StepFacts, { now }: RegionChange): Candidate[] {
         { id: 'candidate', text: t('Candidate'), verdict: t('{node} is a candidate.', { node }) },
       ],
       answer: `${peer}.role`,
-      interest: INTEREST.afterFault,
+      interest: PRIORITY.afterFault,
     };
   });
 }
 
-function voterCount(facts: StepFacts, { was, now }: RegionChange): Candidate[] {
+function voterCount(facts: StepFacts, { was, now }: RegionChange): DraftQuestion[] {
   if (was.voters.join() === now.voters.join()) return [];
   const most = storesOf(facts.world).length;
   const counts = { was: was.voters.length, now: now.voters.length, least: 1, most };
@@ -188,12 +189,12 @@ function voterCount(facts: StepFacts, { was, now }: RegionChange): Candidate[] {
         ),
       ),
       answer: `region('r${region}').voters.length`,
-      interest: INTEREST.change,
+      interest: PRIORITY.change,
     },
   ];
 }
 
-function whoLeadsPd(facts: StepFacts): Candidate[] {
+function whoLeadsPd(facts: StepFacts): DraftQuestion[] {
   const { before, after, commands } = facts;
   const members = pdMembers(facts);
   if (members.length === 1 || before.pdLeader === after.pdLeader) return [];
@@ -205,12 +206,12 @@ function whoLeadsPd(facts: StepFacts): Candidate[] {
       }),
       choices: leaderChoices(facts, runningAmong(facts, [after.pdLeader, ...members])),
       answer: "pdLeader() ?? 'nobody'",
-      interest: INTEREST.election,
+      interest: PRIORITY.election,
     },
   ];
 }
 
-function regionCount(facts: StepFacts): Candidate[] {
+function regionCount(facts: StepFacts): DraftQuestion[] {
   const counts = { was: facts.before.regions.length, now: facts.after.regions.length, least: 1 };
   if (counts.now === counts.was) return [];
   return [
@@ -220,7 +221,7 @@ function regionCount(facts: StepFacts): Candidate[] {
         t('{count, plural, one {There is # Region} other {There are # Regions}}.', { count }),
       ),
       answer: 'regions().length',
-      interest: INTEREST.change,
+      interest: PRIORITY.change,
     },
   ];
 }

@@ -1,42 +1,42 @@
 // Suggests the question “Does it commit?” for the step at which a transaction's commit is decided or has to wait.
 
 import { t } from '../../language/translate.ts';
-import { answerWords } from '../../projections/explanations/narrator/statements.ts';
+import { resultWords } from '../../projections/explanations/narrator/statements.ts';
 import { shown } from '../../projections/state/format.ts';
-import type { Transaction } from '../../projections/state/mvcc.ts';
+import type { TrackedTxn } from '../../projections/state/mvcc.ts';
 import type { World } from '../../projections/state/world.ts';
 import { conflictOf } from '../../projections/topics/attempts/steps.ts';
 import { keysOrCount } from '../../projections/topics/clients/request-words.ts';
-import { clientStanding } from '../../projections/topics/clients/standing.ts';
-import { operation } from '../../projections/topics/cluster/questions.ts';
+import { clientStatus } from '../../projections/topics/clients/client-status.ts';
+import { operation } from '../../projections/topics/cluster/selectors.ts';
 import { conflictCause } from '../../projections/topics/transactions/conflict-words.ts';
 import { txnState } from '../../projections/topics/transactions/transaction.ts';
 import { txnName } from '../../projections/topics/transactions/txn-words.ts';
-import { INTEREST, type Candidate, type Explanation } from './candidate.ts';
-import { PRINCIPLES } from './principles.ts';
-import { isWholeStep, statementsIn, type Statement } from './statements.ts';
+import { PRIORITY, type DraftQuestion, type AnswerExplanation } from './candidate.ts';
+import { TAKEAWAYS } from './takeaways.ts';
+import { isWholeStep, statementsIn, type LessonStatement } from './statements.ts';
 import { literal, type StepFacts } from './step-facts.ts';
 
-export const commitQuestions = (facts: StepFacts): Candidate[] =>
+export const commitQuestions = (facts: StepFacts): DraftQuestion[] =>
   statementsIn(facts)
     // Without a transaction, a commit does nothing.
     .filter(({ unit, step }) => step.does === 'commit' && unit.mode !== 'none')
     .flatMap((statement) => questionAbout(facts, statement) ?? []);
 
-function questionAbout(facts: StepFacts, statement: Statement): Candidate | null {
+function questionAbout(facts: StepFacts, statement: LessonStatement): DraftQuestion | null {
   const { world, before } = facts;
   const { unit, attempt, step } = statement;
   const txn = world.transactions.list.findLast(({ name }) => name === unit.name);
   // The picture shows an outcome that is already decided.
   if (txn?.startTs !== attempt.startTs || before.decided.includes(txn.startTs)) return null;
-  const isGiven = step.n >= before.records;
+  const isIssued = step.n >= before.records;
   const isCommitted = txn.committedAt !== null || txn.phase === 'committed';
   const explanation = isCommitted
-    ? whyCommitted(txn, statement, isGiven)
-    : (whyFailed(world, txn, statement) ?? (isGiven ? whyWaiting(world, txn) : null));
+    ? whyCommitted(txn, statement, isIssued)
+    : (whyFailed(world, txn, statement) ?? (isIssued ? whyWaiting(world, txn) : null));
   if (explanation === null) return null;
   const { name } = txn;
-  const isAlone = isGiven && isWholeStep(facts, statement);
+  const isAlone = isIssued && isWholeStep(facts, statement);
   return {
     question: isAlone
       ? t('{txn} asks to commit. Does it commit?', { txn: name })
@@ -47,7 +47,7 @@ function questionAbout(facts: StepFacts, statement: Statement): Candidate | null
       { id: 'waiting', text: t('It must wait'), verdict: t('{txn} must wait.', { txn: name }) },
     ],
     answer: answerAbout(name),
-    interest: isCommitted ? INTEREST.afterFault : INTEREST.isolation,
+    interest: isCommitted ? PRIORITY.afterFault : PRIORITY.isolation,
     explanation: { ...explanation, unit },
     needsNoPremise: isAlone,
     needsRequests: true,
@@ -60,23 +60,27 @@ function answerAbout(name: string): string {
   return `${txn}.committed ? 'commits' : ['failed', 'rolled-back'].includes(${txn}.phase) ? 'fails' : ${txn}.phase`;
 }
 
-function whyCommitted(txn: Transaction, { step }: Statement, isGiven: boolean): Explanation {
+function whyCommitted(
+  txn: TrackedTxn,
+  { step }: LessonStatement,
+  isIssued: boolean,
+): AnswerExplanation {
   const { name, buffer, keys: rows, pessimistic, path, granted = [] } = txn;
   const keys = keysOrCount(rows.map(({ key }) => key));
   if (rows.length + buffer.length === 0)
-    return { reason: t('{txn} wrote nothing.', { txn: name }), principle: PRINCIPLES.readOnly };
-  if (!isGiven && path !== '1pc' && !step.parts.some(({ type }) => type === 'met'))
+    return { reason: t('{txn} wrote nothing.', { txn: name }), principle: TAKEAWAYS.readOnly };
+  if (!isIssued && path !== '1pc' && !step.parts.some(({ type }) => type === 'met'))
     return {
       reason: t('{txn} had its locks on {keys}, and nobody had rolled it back.', {
         txn: name,
         keys,
       }),
-      principle: path === 'async' ? PRINCIPLES.asyncCommit : PRINCIPLES.primary,
+      principle: path === 'async' ? TAKEAWAYS.asyncCommit : TAKEAWAYS.primary,
     };
   if (!pessimistic)
     return {
       reason: t('No other transaction has changed {keys} since {txn} began.', { keys, txn: name }),
-      principle: PRINCIPLES.noConflict,
+      principle: TAKEAWAYS.noConflict,
     };
   return {
     reason: buffer.every(([key]) => granted.includes(key))
@@ -87,17 +91,21 @@ function whyCommitted(txn: Transaction, { step }: Statement, isGiven: boolean): 
       : t('{txn} wrote without locking first, and its commit does not check for that.', {
           txn: name,
         }),
-    principle: PRINCIPLES.pessimistic,
+    principle: TAKEAWAYS.pessimistic,
   };
 }
 
-function whyFailed(world: World, txn: Transaction, statement: Statement): Explanation | null {
+function whyFailed(
+  world: World,
+  txn: TrackedTxn,
+  statement: LessonStatement,
+): AnswerExplanation | null {
   if (!['failed', 'rolled-back'].includes(txnState(txn))) return null;
-  const asked = operation(world, statement.step.op);
-  const reason = (asked && answerWords(world, asked)?.then) ?? null;
+  const commit = operation(world, statement.step.op);
+  const reason = (commit && resultWords(world, commit)?.then) ?? null;
   const conflict = conflictOf(world, statement.attempt);
   if (conflict !== null && ['written', 'only-locked'].includes(conflictCause(world, conflict)))
-    return { reason, principle: PRINCIPLES.conflict };
+    return { reason, principle: TAKEAWAYS.conflict };
   const undoing = txn.met.find(({ status }) => status === 'rolled-back');
   if (undoing === undefined) return { reason, principle: null };
   return {
@@ -106,18 +114,18 @@ function whyFailed(world: World, txn: Transaction, statement: Statement): Explan
       key: shown(undoing.key),
       client: undoing.client,
     }),
-    principle: PRINCIPLES.expired,
+    principle: TAKEAWAYS.expired,
   };
 }
 
-function whyWaiting(world: World, { client }: Transaction): Explanation | null {
-  const standing = clientStanding(world, client);
-  if (standing.type !== 'blocked') return null;
+function whyWaiting(world: World, { client }: TrackedTxn): AnswerExplanation | null {
+  const status = clientStatus(world, client);
+  if (status.type !== 'blocked') return null;
   return {
     reason: t('{holder} holds the lock on {key}.', {
-      holder: txnName(world, standing.lockTs),
-      key: shown(standing.key),
+      holder: txnName(world, status.lockTs),
+      key: shown(status.key),
     }),
-    principle: PRINCIPLES.oneLock,
+    principle: TAKEAWAYS.oneLock,
   };
 }

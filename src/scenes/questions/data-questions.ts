@@ -8,13 +8,19 @@ import { duration, shown } from '../../projections/state/format.ts';
 import { requestWords } from '../../projections/topics/clients/request-words.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import { SECOND } from '../../tikv/ids.ts';
-import { countChoices, INTEREST, lengthOf, whenWords, type Candidate } from './candidate.ts';
-import { keysOf, literal, valueOfKey, type StepFacts } from './step-facts.ts';
+import {
+  countChoices,
+  PRIORITY,
+  stepDuration,
+  whenWords,
+  type DraftQuestion,
+} from './candidate.ts';
+import { keyValuesOf, literal, valueOfKey, type StepFacts } from './step-facts.ts';
 
 /** A step with many requests gets questions about only this many of each kind. */
 const PER_KIND = 2;
 
-export function dataQuestions(facts: StepFacts): Candidate[] {
+export function dataQuestions(facts: StepFacts): DraftQuestion[] {
   const operations = operationsIn(facts);
   const isRandom =
     facts.before.hasLoad ||
@@ -28,7 +34,7 @@ export function dataQuestions(facts: StepFacts): Candidate[] {
   ].flatMap((kind) => kind.toSorted((a, b) => a.interest - b.interest).slice(-PER_KIND));
 }
 
-const isGiven = ({ commands, before }: StepFacts, operation: Operation): boolean =>
+const isIssued = ({ commands, before }: StepFacts, operation: Operation): boolean =>
   operation.startedAt >= before.at &&
   commands.some(
     (command) =>
@@ -41,15 +47,15 @@ const isGiven = ({ commands, before }: StepFacts, operation: Operation): boolean
 const operationsIn = (facts: StepFacts): Operation[] =>
   Object.values(facts.world.clients)
     .flatMap(({ ended, open }) => [...ended, ...open])
-    .filter((each) => isGiven(facts, each) || facts.before.openOps.includes(each.op))
+    .filter((each) => isIssued(facts, each) || facts.before.openOps.includes(each.op))
     .filter(({ abandoned, op }) => !abandoned && !isLoadOp(op))
     // A request's words leave out the timestamp that it reads at, on which the answer would depend.
     .filter(({ request }) => request.type !== 'read' || request.at === null);
 
-const usualInterest = ({ before, after }: StepFacts): number =>
-  before.hasFault || after.hasFault ? INTEREST.afterFault : INTEREST.routine;
+const usualPriority = ({ before, after }: StepFacts): number =>
+  before.hasFault || after.hasFault ? PRIORITY.afterFault : PRIORITY.routine;
 
-function outcome(facts: StepFacts, operation: Operation): Candidate[] {
+function outcome(facts: StepFacts, operation: Operation): DraftQuestion[] {
   const { op, client, request, endedAt, attempts } = operation;
   const isOk = operation.outcome?.status === 'ok';
   // A transaction's client answers some requests from its own buffer.
@@ -57,15 +63,15 @@ function outcome(facts: StepFacts, operation: Operation): Candidate[] {
   // The time is rounded in the direction that keeps the answer true.
   const seconds =
     endedAt === null
-      ? Math.floor(lengthOf(facts) / SECOND)
-      : Math.max(1, Math.ceil(lengthOf(facts) / SECOND));
+      ? Math.floor(stepDuration(facts) / SECOND)
+      : Math.max(1, Math.ceil(stepDuration(facts) / SECOND));
   if (seconds === 0) return [];
   const time = duration(seconds * SECOND);
   const requests = facts.commands.filter(({ type }) => type === 'request');
   return [
     {
       question:
-        requests.length === 1 && isGiven(facts, operation)
+        requests.length === 1 && isIssued(facts, operation)
           ? t('What reply will {client} get within {time}?', { client, time })
           : t('What reply will {client}’s request to {operation} get within {time}?', {
               client,
@@ -79,7 +85,7 @@ function outcome(facts: StepFacts, operation: Operation): Candidate[] {
       ],
       // Untranslated: This is an expression.
       answer: `op(${op}).ok ? 'success' : op(${op}).ended ? 'error' : 'none'`,
-      interest: isOk ? usualInterest(facts) : INTEREST.surprise,
+      interest: isOk ? usualPriority(facts) : PRIORITY.surprise,
     },
   ];
 }
@@ -92,7 +98,7 @@ function valueChoices(
   key: Bytes,
   expression: string,
   verdictOf: (value: string | null) => string,
-): Pick<Candidate, 'choices' | 'answer' | 'needsRequests'> {
+): Pick<DraftQuestion, 'choices' | 'answer' | 'needsRequests'> {
   const newestFirst = [
     facts.evaluate(expression),
     ...[...(facts.written.get(key) ?? [])].toReversed(),
@@ -117,7 +123,7 @@ function valueChoices(
 function valueRead(
   facts: StepFacts,
   { op, client, request, txnTs, outcome: end }: Operation,
-): Candidate[] {
+): DraftQuestion[] {
   // A transaction's reads have questions of their own.
   if (txnTs !== undefined) return [];
   const isGet = request.type === 'get' || request.type === 'txn-get';
@@ -136,21 +142,21 @@ function valueRead(
           ? t('{client} found no value for {key}.', { client, key })
           : t('{client} read {key} = {value}.', { client, key, value }),
       ),
-      interest: isNewest ? usualInterest(facts) : INTEREST.surprise,
+      interest: isNewest ? usualPriority(facts) : PRIORITY.surprise,
     },
   ];
 }
 
-function valueHeld(facts: StepFacts, bytes: Bytes): Candidate[] {
+function valueHeld(facts: StepFacts, bytes: Bytes): DraftQuestion[] {
   const now = facts.after.values.get(bytes) ?? null;
   const hasChanged = now !== (facts.before.values.get(bytes) ?? null);
   const isWriteMissing = facts.commands
-    .flatMap(keysOf)
+    .flatMap(keyValuesOf)
     .some(
       ([key, value]) =>
         key === bytes && value !== undefined && (now === null || value !== bytesOf(now)),
     );
-  if (!hasChanged && !(isWriteMissing && lengthOf(facts) >= SECOND)) return [];
+  if (!hasChanged && !(isWriteMissing && stepDuration(facts) >= SECOND)) return [];
   const key = shown(bytes);
   return [
     {
@@ -160,12 +166,12 @@ function valueHeld(facts: StepFacts, bytes: Bytes): Candidate[] {
           ? t('{key} has no value.', { key })
           : t('{key} holds {value}.', { key, value }),
       ),
-      interest: hasChanged ? usualInterest(facts) : INTEREST.surprise,
+      interest: hasChanged ? usualPriority(facts) : PRIORITY.surprise,
     },
   ];
 }
 
-function lockCount(facts: StepFacts): Candidate[] {
+function lockCount(facts: StepFacts): DraftQuestion[] {
   const counts = { was: facts.before.locks, now: facts.after.locks, least: 0 };
   if (counts.now === counts.was) return [];
   return [
@@ -179,7 +185,7 @@ function lockCount(facts: StepFacts): Candidate[] {
       ),
       answer: 'locks().length',
       needsRequests: true,
-      interest: INTEREST.routine,
+      interest: PRIORITY.routine,
     },
   ];
 }

@@ -6,30 +6,30 @@ import { MODE_WORDS } from '../../projections/pictures/steps/step-words.ts';
 import type { Operation } from '../../projections/state/clients.ts';
 import { shown } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
-import type { Step } from '../../projections/topics/attempts/attempt.ts';
+import type { TxnStep } from '../../projections/topics/attempts/attempt.ts';
 import { isReading } from '../../projections/topics/attempts/steps.ts';
-import type { Unit } from '../../projections/topics/attempts/units.ts';
-import { readReason } from '../../projections/topics/clients/reading-words.ts';
-import { surpriseOf } from '../../projections/topics/clients/reading.ts';
-import { clientStanding } from '../../projections/topics/clients/standing.ts';
-import { operation } from '../../projections/topics/cluster/questions.ts';
+import type { WorkUnit } from '../../projections/topics/attempts/units.ts';
+import { readReason } from '../../projections/topics/clients/read-details-words.ts';
+import { relevanceOf } from '../../projections/topics/clients/read-details.ts';
+import { clientStatus } from '../../projections/topics/clients/client-status.ts';
+import { operation } from '../../projections/topics/cluster/selectors.ts';
 import { txnName } from '../../projections/topics/transactions/txn-words.ts';
-import { INTEREST, type Candidate, type Choice } from './candidate.ts';
-import { PRINCIPLES, readPrinciple, type Principle } from './principles.ts';
+import { PRIORITY, type DraftQuestion, type QuestionChoice } from './candidate.ts';
+import { TAKEAWAYS, takeawayOfRead, type AnswerTakeaway } from './takeaways.ts';
 import { plausibleValues } from './read-values.ts';
 import { literal, type StepFacts } from './step-facts.ts';
-import { isWholeStep, statementsIn, type Statement } from './statements.ts';
+import { isWholeStep, statementsIn, type LessonStatement } from './statements.ts';
 
 /** The outcome of a read, which may still be waiting. */
 interface ReadResult {
   readonly asked: Operation;
   readonly key: Bytes;
   readonly reason: string | null;
-  readonly principle: Principle;
+  readonly principle: AnswerTakeaway;
   readonly isSurprising: boolean;
 }
 
-export const readQuestions = (facts: StepFacts): Candidate[] =>
+export const readQuestions = (facts: StepFacts): DraftQuestion[] =>
   statementsIn(facts)
     .filter(({ step }) => isReading(step) && (step.endN ?? step.n) >= facts.before.records)
     .flatMap((statement) => {
@@ -40,7 +40,7 @@ export const readQuestions = (facts: StepFacts): Candidate[] =>
 const READS: readonly string[] = ['txn-get', 'txn-scan', 'read', 'lock'];
 
 /** Returns null if the read has no value and is not waiting for a lock, for example because its store is down. */
-function resultOf(world: World, { unit, step }: Statement): ReadResult | null {
+function resultOf(world: World, { unit, step }: LessonStatement): ReadResult | null {
   const reads = step.ops
     .flatMap((op) => operation(world, op) ?? [])
     .filter(({ request }) => READS.includes(request.type));
@@ -55,32 +55,36 @@ function resultOf(world: World, { unit, step }: Statement): ReadResult | null {
       asked,
       key: read.key,
       reason: readReason(world, asked),
-      principle: readPrinciple(unit.mode, asked),
-      isSurprising: surpriseOf(read) > 0,
+      principle: takeawayOfRead(unit.mode, asked),
+      isSurprising: relevanceOf(read) > 0,
     };
-  const circle = step.parts.find(({ type }) => type === 'deadlock');
-  if (circle !== undefined && step.failure !== null) {
+  const cycle = step.parts.find(({ type }) => type === 'deadlock');
+  if (cycle !== undefined && step.failure !== null) {
     const reason = t('{holder} has locked {key}, and waiting for it would be a deadlock.', {
-      holder: txnName(world, circle.lockTs),
-      key: shown(circle.key),
+      holder: txnName(world, cycle.lockTs),
+      key: shown(cycle.key),
     });
-    return { asked, key: circle.key, reason, principle: PRINCIPLES.deadlock, isSurprising: true };
+    return { asked, key: cycle.key, reason, principle: TAKEAWAYS.deadlock, isSurprising: true };
   }
-  const standing = clientStanding(world, unit.client);
-  if (step.endN !== null || standing.type !== 'blocked') return null;
+  const status = clientStatus(world, unit.client);
+  if (step.endN !== null || status.type !== 'blocked') return null;
   return {
     asked,
-    key: standing.key,
+    key: status.key,
     reason: t('{holder} holds the lock on {key}.', {
-      holder: txnName(world, standing.lockTs),
-      key: shown(standing.key),
+      holder: txnName(world, status.lockTs),
+      key: shown(status.key),
     }),
-    principle: step.isLocking ? PRINCIPLES.lockingRead : PRINCIPLES.blockedRead,
+    principle: step.isLocking ? TAKEAWAYS.lockingRead : TAKEAWAYS.blockedRead,
     isSurprising: true,
   };
 }
 
-function questionAbout(facts: StepFacts, statement: Statement, result: ReadResult): Candidate {
+function questionAbout(
+  facts: StepFacts,
+  statement: LessonStatement,
+  result: ReadResult,
+): DraftQuestion {
   const { unit, step } = statement;
   const { asked, key, reason, principle, isSurprising } = result;
   const txn = unit.name;
@@ -88,7 +92,7 @@ function questionAbout(facts: StepFacts, statement: Statement, result: ReadResul
   const hasWaited = step.n < facts.before.records;
   const found = valueExpression(asked, key);
   const values = plausibleValues(facts, statement, key, found);
-  const choices = values.map(({ value, flaw }, i): Choice => {
+  const choices = values.map(({ value, flaw }, i): QuestionChoice => {
     if (value === null)
       return {
         id: 'none',
@@ -132,7 +136,7 @@ function questionAbout(facts: StepFacts, statement: Statement, result: ReadResul
       ...tests,
       `${found} ?? 'none'`,
     ].join(' : '),
-    interest: isSurprising ? INTEREST.isolation : INTEREST.change,
+    interest: isSurprising ? PRIORITY.isolation : PRIORITY.change,
     explanation: { reason, principle, unit },
     // The write that follows the read of a `+10` would give that read's value away.
     needsNoPremise: !hasWaited && (step.expression !== undefined || isWholeStep(facts, statement)),
@@ -140,14 +144,14 @@ function questionAbout(facts: StepFacts, statement: Statement, result: ReadResul
   };
 }
 
-const hasLockedBefore = ({ attempt, step }: Statement): boolean =>
+const hasLockedBefore = ({ attempt, step }: LessonStatement): boolean =>
   attempt.steps.some(({ n, parts }) => n < step.n && parts.some(({ type }) => type === 'locked'));
 
 /** The table does not show the transaction yet, and the answer depends on its mode. */
-const beginningWords = ({ client, name, mode }: Unit): string =>
+const beginningWords = ({ client, name, mode }: WorkUnit): string =>
   t('{client} starts {txn} now ({mode}).', { client, txn: name, mode: MODE_WORDS[mode]()[0] });
 
-function readWords({ does, isLocking }: Step, txn: string, key: string): string {
+function readWords({ does, isLocking }: TxnStep, txn: string, key: string): string {
   if (does === 'scan') return t('{txn} scans the keys. What does it read for {key}?', { txn, key });
   return does === 'lock' || isLocking
     ? t('{txn} asks to lock and read {key}. What does it read?', { txn, key })

@@ -3,10 +3,10 @@
 import { bytesOf, type Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
 import { shown } from '../../projections/state/format.ts';
-import { accountOf } from '../../projections/topics/attempts/attempts.ts';
-import { wholeHistory } from '../../projections/topics/attempts/key-histories.ts';
+import { txnHistoryOf } from '../../projections/topics/attempts/attempts.ts';
+import { fullHistory } from '../../projections/topics/attempts/key-histories.ts';
 import { commitTsOf } from '../../projections/topics/attempts/units.ts';
-import type { Statement } from './statements.ts';
+import type { LessonStatement } from './statements.ts';
 import type { StepFacts } from './step-facts.ts';
 
 interface PlausibleValue {
@@ -21,13 +21,13 @@ const VALUES_MAX = 3;
 /** `found` is the expression for the value that was read. The list is sorted, so its order reveals nothing. */
 export function plausibleValues(
   { world, evaluate }: StepFacts,
-  { attempt, step }: Statement,
+  { attempt, step }: LessonStatement,
   key: Bytes,
   found: string,
 ): PlausibleValue[] {
-  const { attempts, keys } = accountOf(world);
+  const { attempts, keys } = txnHistoryOf(world);
   const endN = step.endN ?? Infinity;
-  const versions = wholeHistory(world, key, keys.get(key)).versions.filter(({ n }) => n < endN);
+  const versions = fullHistory(world, key, keys.get(key)).versions.filter(({ n }) => n < endN);
   const uncommitted = attempts
     .filter((each) => each === attempt || commitTsOf(world, each) === null)
     .flatMap((writer) =>

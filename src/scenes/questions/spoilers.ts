@@ -5,13 +5,13 @@ import { t } from '../../language/translate.ts';
 import { narrate } from '../../projections/explanations/narrator/narrate.ts';
 import { listed } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
-import { unitsOf, type Unit } from '../../projections/topics/attempts/units.ts';
-import { isBuffering, operationOfDeed } from '../../projections/topics/clients/step-requests.ts';
+import { unitsOf, type WorkUnit } from '../../projections/topics/attempts/units.ts';
+import { isBuffering, operationOfCommand } from '../../projections/topics/clients/step-requests.ts';
 import { txnOf } from '../../projections/topics/transactions/transaction.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { hasEndedWait, plainWrite } from '../from-run/table-words.ts';
 import { literalText } from '../literal-text.ts';
-import type { Step } from '../scene-format.ts';
+import type { SceneStep } from '../scene-format.ts';
 
 /** A step's title and text. */
 export interface StepWording {
@@ -26,7 +26,7 @@ export interface Rewording {
 }
 
 /** Two ways in which Loom can word the end of a step. */
-export interface Remarks {
+export interface StepRemarks {
   readonly explained: Required<StepWording>;
   readonly neutral: Required<StepWording>;
   /** Whether the explanation says which writes are visible to whom. */
@@ -36,12 +36,12 @@ export interface Remarks {
 }
 
 /** Returns null if the narrator explains nothing, or reports the end of a wait begun before `since`, which must not be hidden. */
-export function remarksAt(world: World, now: Micros, since: Micros): Remarks | null {
+export function remarksAt(world: World, now: Micros, since: Micros): StepRemarks | null {
   if (world.transactions.list.length === 0) return null;
   const { what, then } = narrate(world, now);
   if (!then || hasEndedWait(world, since)) return null;
-  const open = unitsOf(world).flatMap(({ fate, name, isSetup }) =>
-    fate === 'open' && name !== '' && !isSetup ? name : [],
+  const open = unitsOf(world).flatMap(({ status, name, isSetup }) =>
+    status === 'open' && name !== '' && !isSetup ? name : [],
   );
   const say = t(
     '{count, plural, =0 {No transaction is open now} one {{names} is still open} other {{names} are still open}}.',
@@ -57,16 +57,20 @@ export function remarksAt(world: World, now: Micros, since: Micros): Remarks | n
 
 /** Whether the newest action is a begin, a write or a commit, and has neither failed nor had to wait. */
 function isAboutVisibility(world: World): boolean {
-  const deed = world.deeds.list.at(-1);
-  const asked = deed && operationOfDeed(world, deed);
-  if (!asked) return false;
-  const { request, outcome, txnTs = -1 } = asked;
+  const command = world.deeds.list.at(-1);
+  const newest = command && operationOfCommand(world, command);
+  if (!newest) return false;
+  const { request, outcome, txnTs = -1 } = newest;
   const goesWell = outcome ? outcome.status === 'ok' : Boolean(txnOf(world, txnTs)?.heldAt);
   return goesWell && (isBuffering(request) || ['begin', 'commit', 'move'].includes(request.type));
 }
 
 /** Returns the fields that change when one wording replaces the other. */
-function reworded(step: Step, from: Required<StepWording>, to: Required<StepWording>): StepWording {
+function reworded(
+  step: SceneStep,
+  from: Required<StepWording>,
+  to: Required<StepWording>,
+): StepWording {
   const { title, say } = step;
   const hasSay = typeof say === 'string' && say.includes(from.say);
   return {
@@ -80,10 +84,10 @@ function reworded(step: Step, from: Required<StepWording>, to: Required<StepWord
  * every step that explains visibility since `unit` or an overlapping transaction began.
  */
 export function neutralWordings(
-  earlier: readonly Step[],
-  allRemarks: readonly (Remarks | null)[],
+  earlier: readonly SceneStep[],
+  allRemarks: readonly (StepRemarks | null)[],
   world: World,
-  unit: Unit,
+  unit: WorkUnit,
 ): Rewording[] {
   const overlapping = unitsOf(world).filter(({ isSetup, endN }) => !isSetup && endN > unit.n);
   const since = Math.min(unit.n, ...overlapping.map(({ n }) => n));
@@ -91,16 +95,16 @@ export function neutralWordings(
     const remarks = allRemarks[index];
     if (!remarks) return [];
     const isPrevious = index === earlier.length - 1;
-    const mayTell = remarks.isAboutVisibility
+    const maySpoil = remarks.isAboutVisibility
       ? isPrevious || remarks.records > since
       : isPrevious && step.ask === null;
-    const wording = mayTell ? reworded(step, remarks.explained, remarks.neutral) : {};
+    const wording = maySpoil ? reworded(step, remarks.explained, remarks.neutral) : {};
     return Object.keys(wording).length > 0 ? { index, wording } : [];
   });
 }
 
 /** A step that was made neutral gets its explanation back once it has a question itself, unless that answers the later one. */
-export const explainedWording = (step: Step, remarks: Remarks | null): StepWording =>
+export const explainedWording = (step: SceneStep, remarks: StepRemarks | null): StepWording =>
   remarks === null || remarks.isAboutVisibility
     ? {}
     : reworded(step, remarks.neutral, remarks.explained);

@@ -1,19 +1,19 @@
 // Lists the statements that a lesson's transactions have run, for the questions about reads and commits.
 
-import type { Attempt, Step } from '../../projections/topics/attempts/attempt.ts';
-import { unitsOf, type Unit } from '../../projections/topics/attempts/units.ts';
-import { operation } from '../../projections/topics/cluster/questions.ts';
+import type { TxnAttempt, TxnStep } from '../../projections/topics/attempts/attempt.ts';
+import { unitsOf, type WorkUnit } from '../../projections/topics/attempts/units.ts';
+import { operation } from '../../projections/topics/cluster/selectors.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import type { StepFacts } from './step-facts.ts';
 
-export interface Statement {
-  readonly unit: Unit;
-  readonly attempt: Attempt;
-  readonly step: Step;
+export interface LessonStatement {
+  readonly unit: WorkUnit;
+  readonly attempt: TxnAttempt;
+  readonly step: TxnStep;
 }
 
 /** Transfers, loads and outside programs are skipped, because a class cannot know which steps they will choose. */
-export const statementsIn = ({ world }: StepFacts): Statement[] =>
+export const statementsIn = ({ world }: StepFacts): LessonStatement[] =>
   unitsOf(world)
     .filter(({ isSetup, name }) => !isSetup && name !== '')
     .flatMap((unit) =>
@@ -27,7 +27,10 @@ export const statementsIn = ({ world }: StepFacts): Statement[] =>
     );
 
 /** Whether the lesson's step runs only this statement, so that a question about it needs no premise. */
-export function isWholeStep({ world, commands }: StepFacts, { unit, step }: Statement): boolean {
+export function isWholeStep(
+  { world, commands }: StepFacts,
+  { unit, step }: LessonStatement,
+): boolean {
   const own = step.ops.filter((op) => operation(world, op)?.request.type !== 'begin');
   const isOwnClient = commands.every(
     (each) => each.type === 'request' && each.client === unit.client,

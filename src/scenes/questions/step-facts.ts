@@ -4,19 +4,19 @@
 import { must } from '../../base/assert.ts';
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
 import type { Value } from '../../base/expression.ts';
-import type { Lab } from '../../lab/lab.ts';
-import { hasLoad } from '../../projections/topics/cluster/questions.ts';
+import type { ClusterLab } from '../../lab/lab.ts';
+import { hasLoad } from '../../projections/topics/cluster/selectors.ts';
 import { keysEnded } from '../../projections/topics/transactions/transaction.ts';
-import type { Transaction } from '../../projections/state/mvcc.ts';
+import type { TrackedTxn } from '../../projections/state/mvcc.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
 import { isUnseen } from '../../sim/mark.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { playScene } from '../play-scene.ts';
-import type { Scene, Step } from '../scene-format.ts';
-import type { StepAnswer } from '../scene-run.ts';
-import { remarksAt, type Remarks } from './spoilers.ts';
+import type { Scene, SceneStep } from '../scene-format.ts';
+import type { SceneStepResult } from '../scene-run.ts';
+import { remarksAt, type StepRemarks } from './spoilers.ts';
 
 export interface RegionFacts {
   readonly id: RegionId;
@@ -25,7 +25,7 @@ export interface RegionFacts {
   readonly voters: readonly NodeId[];
 }
 
-export interface Moment {
+export interface ClusterFacts {
   readonly at: Micros;
   /** How many records the journal has. */
   readonly records: number;
@@ -46,14 +46,14 @@ export interface Moment {
 }
 
 export interface StepFacts {
-  readonly step: Step;
+  readonly step: SceneStep;
   readonly index: number;
   /** The commands of the step's `do`. */
   readonly commands: readonly Command[];
-  readonly before: Moment;
-  readonly after: Moment;
+  readonly before: ClusterFacts;
+  readonly after: ClusterFacts;
   /** The generated remarks for each step up to this one. */
-  readonly remarks: readonly (Remarks | null)[];
+  readonly remarks: readonly (StepRemarks | null)[];
   /** Every value that a key has had or that a request has tried to give it, oldest first. */
   readonly written: ReadonlyMap<Bytes, ReadonlySet<string>>;
   /** The world at the end of the step. It changes as soon as the listener returns. */
@@ -69,17 +69,17 @@ export const valueOfKey = (key: Bytes): string => `key(${literal(textOf(key))}).
 
 const KEYS_WATCHED = 40;
 
-function evaluateIn(lab: Lab, expression: string): Value {
+function evaluateIn(lab: ClusterLab, expression: string): Value {
   const found = lab.evaluate(expression);
   return found.ok ? found.value : null;
 }
 
-const isDecided = (txn: Transaction): boolean =>
+const isDecided = (txn: TrackedTxn): boolean =>
   txn.committedAt !== null ||
   ['committed', 'failed'].includes(txn.phase) ||
   keysEnded(txn, 'rolled-back').length > 0;
 
-function momentOf(lab: Lab, written: StepFacts['written']): Moment {
+function clusterFactsOf(lab: ClusterLab, written: StepFacts['written']): ClusterFacts {
   const keys = [...written.keys()].slice(-KEYS_WATCHED);
   const { nodes, links, clients, pd, transactions } = lab.world;
   return {
@@ -100,7 +100,7 @@ function momentOf(lab: Lab, written: StepFacts['written']): Moment {
 }
 
 /** Lists the keys that a command names, each with the value that it writes, if known. */
-export function keysOf(command: Command): readonly (readonly [key: Bytes, value?: Bytes])[] {
+export function keyValuesOf(command: Command): readonly (readonly [key: Bytes, value?: Bytes])[] {
   if (command.type !== 'request') return [];
   const { request } = command;
   if (request.type === 'move') return [[request.from], [request.to]];
@@ -119,23 +119,23 @@ export async function watchSteps(
   scene: Scene,
   listener: (facts: StepFacts) => void,
   isOutOfTime: () => boolean,
-): Promise<StepAnswer[]> {
-  const steps: StepAnswer[] = [];
+): Promise<SceneStepResult[]> {
+  const steps: SceneStepResult[] = [];
   const written = new Map<Bytes, Set<string>>();
   let commands: Command[] = [];
-  let running: Lab | null = null;
-  let before: Moment | null = null;
+  let running: ClusterLab | null = null;
+  let before: ClusterFacts | null = null;
   let remarks: StepFacts['remarks'] = [];
 
-  const onRecord = (lab: Lab, record: JournalRecord): void => {
+  const onRecord = (lab: ClusterLab, record: JournalRecord): void => {
     const { event } = record;
     running = lab;
     if (isOutOfTime()) throw new OutOfTime();
     if (event.type !== 'command/given') return;
     // A class cannot predict what hidden setup does, so a step starts at its first visible command.
-    if (commands.length === 0) before = isUnseen(record) ? null : momentOf(lab, written);
+    if (commands.length === 0) before = isUnseen(record) ? null : clusterFactsOf(lab, written);
     if (!isUnseen(record)) commands.push(event.command);
-    for (const [key, value] of keysOf(event.command)) {
+    for (const [key, value] of keyValuesOf(event.command)) {
       // A condition cannot name a key that is not UTF-8.
       if (bytesOf(textOf(key)) !== key) continue;
       const values = written.get(key) ?? new Set();
@@ -144,11 +144,11 @@ export async function watchSteps(
     }
   };
 
-  const told = (done: StepAnswer): void => {
+  const onStep = (done: SceneStepResult): void => {
     const index = steps.push(done) - 1;
     if (!done.ok) return;
-    const lab = must<Lab>(running, 'a lab');
-    const after = momentOf(lab, written);
+    const lab = must<ClusterLab>(running, 'a lab');
+    const after = clusterFactsOf(lab, written);
     for (const [key, value] of after.values) if (value !== null) written.get(key)?.add(value);
     const step = must(scene.script[index], 'a step');
     const evaluate = (expression: string): Value => evaluateIn(lab, expression);
@@ -161,7 +161,7 @@ export async function watchSteps(
   };
 
   try {
-    await playScene(scene, { onRecord, told });
+    await playScene(scene, { onRecord, onStep });
   } catch (error) {
     if (!(error instanceof OutOfTime)) throw error;
   }

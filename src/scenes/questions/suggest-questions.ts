@@ -3,19 +3,19 @@
 
 import { clipped } from '../../base/printable.ts';
 import { paragraph } from '../../language/translate.ts';
-import type { Unit } from '../../projections/topics/attempts/units.ts';
+import type { WorkUnit } from '../../projections/topics/attempts/units.ts';
 import { guessingProblems } from '../guessing.ts';
 import { literalText } from '../literal-text.ts';
-import type { Scene, Step } from '../scene-format.ts';
+import type { Scene, SceneStep } from '../scene-format.ts';
 import { LONGEST_QUESTION, LONGEST_SAY, readScene } from '../scene-reader.ts';
-import type { StepAnswer } from '../scene-run.ts';
+import type { SceneStepResult } from '../scene-run.ts';
 import { sceneText, stepWords } from '../scene-words.ts';
 import {
-  INTEREST,
+  PRIORITY,
   premisesOf,
-  type Candidate,
-  type Choice,
-  type Explanation,
+  type DraftQuestion,
+  type QuestionChoice,
+  type AnswerExplanation,
 } from './candidate.ts';
 import { clusterQuestions } from './cluster-questions.ts';
 import { commitQuestions } from './commit-questions.ts';
@@ -24,7 +24,7 @@ import { readQuestions } from './read-questions.ts';
 import { explainedWording, neutralWordings, type Rewording } from './spoilers.ts';
 import { watchSteps, type StepFacts } from './step-facts.ts';
 
-export interface Suggestion {
+export interface QuestionSuggestion {
   /** The fields to add to the step. */
   readonly fields: {
     readonly ask: {
@@ -52,21 +52,21 @@ export interface StepSuggestions {
   /** The step's title and text, as the class reads them. */
   readonly words: string;
   /** Questions about a transaction's reads and commits come first, and the rest are sorted by priority. */
-  readonly questions: readonly Suggestion[];
+  readonly questions: readonly QuestionSuggestion[];
 }
 
 const PER_STEP = 4;
 
 /** A question about the step's own statement ranks above one about a statement that the step unblocks. */
-const rankOf = ({ needsNoPremise, interest }: Candidate): number =>
-  needsNoPremise ? interest + INTEREST.isolation : interest;
+const rankOf = ({ needsNoPremise, interest }: DraftQuestion): number =>
+  needsNoPremise ? interest + PRIORITY.isolation : interest;
 
 /** Returns an entry for each step that was played, which is all of them unless one fails or the time runs out. */
 export async function suggestQuestions(
   scene: Scene,
   isOutOfTime: () => boolean = () => false,
 ): Promise<StepSuggestions[]> {
-  const found = new Map<number, Suggestion[]>();
+  const found = new Map<number, QuestionSuggestion[]>();
   const collect = (facts: StepFacts): void => {
     if (facts.step.ask !== null) return;
     const isRandom = facts.before.hasLoad || facts.after.hasLoad;
@@ -95,7 +95,7 @@ export async function suggestQuestions(
     });
 }
 
-function worded(scene: Scene, facts: StepFacts, candidate: Candidate): Suggestion[] {
+function worded(scene: Scene, facts: StepFacts, candidate: DraftQuestion): QuestionSuggestion[] {
   const { choices, answer, interest } = candidate;
   const value = facts.evaluate(answer);
   const right = choices.find(({ id }) => typeof value !== 'object' && id === String(value));
@@ -122,15 +122,19 @@ function worded(scene: Scene, facts: StepFacts, candidate: Candidate): Suggestio
 function explained(
   scene: Scene,
   { index, step, remarks, world }: StepFacts,
-  plain: Suggestion,
+  plain: QuestionSuggestion,
   {
     reason,
     principle,
     unit,
     choices,
     right,
-  }: Explanation & { unit: Unit; choices: readonly Choice[]; right: Choice },
-): Suggestion {
+  }: AnswerExplanation & {
+    unit: WorkUnit;
+    choices: readonly QuestionChoice[];
+    right: QuestionChoice;
+  },
+): QuestionSuggestion {
   const { ask, title = sceneText(scene, step.title ?? '') } = plain.fields;
   const verdict = title === right.verdict ? null : right.verdict;
   // With one of TiKV's rules switched off, the reason and the takeaway may not hold.
@@ -160,7 +164,7 @@ const rotated = <Item>(list: readonly Item[], turn: number): Item[] => [
 ];
 
 /** An option's `why` replaces the step's text, so it repeats that text if there is room. */
-function correction(scene: Scene, { say }: Step, verdict: string): string {
+function correction(scene: Scene, { say }: SceneStep, verdict: string): string {
   const whole = paragraph([verdict, sceneText(scene, say)]);
   return whole.length <= LONGEST_SAY ? whole : verdict;
 }
@@ -168,10 +172,10 @@ function correction(scene: Scene, { say }: Step, verdict: string): string {
 /** Rotates the options until they add no warning to the lesson. Returns nothing if no order does. */
 function inFairOrder(
   scene: Scene,
-  played: readonly StepAnswer[],
+  played: readonly SceneStepResult[],
   index: number,
-  suggestion: Suggestion,
-): Suggestion[] {
+  suggestion: QuestionSuggestion,
+): QuestionSuggestion[] {
   const known = guessingProblems(scene, played).length;
   const answered = played.map((step, i) =>
     i === index ? { ...step, answer: suggestion.right } : step,

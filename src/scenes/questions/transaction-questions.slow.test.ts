@@ -4,13 +4,13 @@ import { assert, expect, test } from 'vitest';
 import { mainText } from '../../language/authored.ts';
 import { runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { savedLesson } from '../../testing/harness/drivers/saved-lesson.ts';
-import { firstVisit } from '../../testing/harness/drivers/visitor.ts';
+import { firstVisit } from '../../testing/harness/drivers/new-user.ts';
 import { checkScene } from '../check-scene.ts';
 import { withEdits } from '../draft-steps.ts';
 import type { Scene } from '../scene-format.ts';
-import { readSceneText, writeSceneText } from '../scene-text.ts';
+import { readSceneText, writeSceneText } from '../scene-yaml.ts';
 import { addSuggestion } from './add-suggestion.ts';
-import { suggestQuestions, type Suggestion } from './suggest-questions.ts';
+import { suggestQuestions, type QuestionSuggestion } from './suggest-questions.ts';
 
 const SLOW = { timeout: 120_000 };
 
@@ -20,17 +20,17 @@ async function lessonOf(lines: readonly string[], pause = 'settle'): Promise<Sce
   return (await savedLesson(lab)).scene;
 }
 
-function withQuestion(scene: Scene, index: number, suggestion: Suggestion): Scene {
+function withQuestion(scene: Scene, index: number, suggestion: QuestionSuggestion): Scene {
   const text = writeSceneText(scene);
   const read = readSceneText(withEdits(text, addSuggestion(text, index, suggestion) ?? []));
   assert(read.ok && read.scene.script[index]?.ask);
   return read.scene;
 }
 
-const isAboutTransaction = ({ fields }: Suggestion): boolean =>
+const isAboutTransaction = ({ fields }: QuestionSuggestion): boolean =>
   /What does|Does \w+ commit/.test(fields.ask.question);
 
-function summaryOf({ fields: { ask }, right }: Suggestion): string {
+function summaryOf({ fields: { ask }, right }: QuestionSuggestion): string {
   const options = ask.options.map(({ id, text }) => (id === right ? `[${text}]` : text));
   const why = ask.options.findLast((option) => option.why)?.why;
   return `${ask.question} ${options.join(' / ')} | ${why} | ${ask.rule} (${ask.decidedBy})`;

@@ -59,7 +59,7 @@ function shortestCycle(edges: readonly Conflict[]): Conflict[] {
 }
 
 /** Values would only make the sentence longer. */
-const brief = (step: ScheduleStep): string =>
+const printWithoutValue = (step: ScheduleStep): string =>
   printStep(isChange(step) ? { txn: step.txn, does: step.does, key: step.key } : step);
 
 export function conflictWords(test: ConflictTest): string {
@@ -74,7 +74,10 @@ export function conflictWords(test: ConflictTest): string {
     cycle: [...cycle, ...cycle.slice(0, 1)].map(([from]) => nameOfTxn(from.txn)).join(' → '),
     conflicts: series(
       cycle.map(([from, to]) =>
-        t('{first} before {second}', { first: brief(from), second: brief(to) }),
+        t('{first} before {second}', {
+          first: printWithoutValue(from),
+          second: printWithoutValue(to),
+        }),
       ),
     ),
   });

@@ -28,8 +28,8 @@ export function moveStep(schedule: Schedule, from: number, to: number): Schedule
 }
 
 /** The index of the nearest step of another transaction, above (−1) or below (1). Null if there is none. */
-export function nextOtherStep({ steps }: Schedule, from: number, way: -1 | 1): number | null {
-  for (let to = from + way; to >= 0 && to < steps.length; to += way)
+export function nextOtherStep({ steps }: Schedule, from: number, direction: -1 | 1): number | null {
+  for (let to = from + direction; to >= 0 && to < steps.length; to += direction)
     if (steps[to]?.txn !== steps[from]?.txn) return to;
   return null;
 }

@@ -18,7 +18,7 @@ export interface OrderList {
   readonly isSample: boolean;
 }
 
-export function orderOf(schedule: Schedule): string {
+export function interleavingOf(schedule: Schedule): string {
   const txns = txnsOf(schedule);
   return schedule.steps.map(({ txn }) => txns.indexOf(txn)).join('');
 }
@@ -26,7 +26,7 @@ export function orderOf(schedule: Schedule): string {
 /** Whether `order` is a string that gives each of the schedule's steps exactly one turn. */
 export const isOrderOf = (schedule: Schedule, order: unknown): order is string =>
   typeof order === 'string' &&
-  order.split('').toSorted().join('') === orderOf(serialForm(schedule));
+  order.split('').toSorted().join('') === interleavingOf(serialForm(schedule));
 
 /** Maps each position in an order to the index of its step in the schedule. */
 export function indexesOf(schedule: Schedule, order: string): number[] {
@@ -54,7 +54,7 @@ export function listOrders(schedule: Schedule): OrderList {
   for (const length of lengths)
     for (let step = 1; step <= length; step++) total = (total * ++placed) / step;
   const isSample = total > ORDERS_MAX;
-  const orders = isSample ? sampleOf(orderOf(serialForm(schedule))) : allOrders(lengths);
+  const orders = isSample ? sampleOf(interleavingOf(serialForm(schedule))) : allOrders(lengths);
   return { total, orders, isSample };
 }
 

@@ -1,7 +1,7 @@
 // Normalizes a pasted schedule to plain characters, keeping each character's original position for error messages.
 
-import type { Place } from '../../base/expression.ts';
-import { narrowed } from '../../base/full-width.ts';
+import type { SourceSpan } from '../../base/expression.ts';
+import { toHalfWidth } from '../../base/full-width.ts';
 
 export interface PastedText {
   /** The text without subscripts, full-width characters or comments, and with only single quotes. */
@@ -9,7 +9,7 @@ export interface PastedText {
   /** `plain` with each quoted character replaced by an underscore, so that no pattern matches inside quotes. */
   readonly masked: string;
   /** Maps a range in `plain` or `masked` back to the pasted text. */
-  readonly origin: (place: Place) => Place;
+  readonly origin: (place: SourceSpan) => SourceSpan;
   /** The position of an unclosed quote, if any. */
   readonly openQuote: number | null;
 }
@@ -42,7 +42,7 @@ const BEFORE_PRIME = /[\p{L}\p{N}'‘’]/u;
 export function pastedText(text: string): PastedText {
   let plain = '';
   let masked = '';
-  const places: Place[] = [];
+  const places: SourceSpan[] = [];
   let quote: { readonly closers: string; readonly at: number } | null = null;
   let isEscaped = false;
   let isComment = false;
@@ -60,7 +60,7 @@ export function pastedText(text: string): PastedText {
     if (quote === null) {
       isComment = char === '#' || (isComment && char !== '\n' && char !== '\r');
       if (isComment || INVISIBLE.test(char)) continue;
-      if (closers === undefined) add(TYPESET[char] ?? narrowed(char).normalize('NFKC'));
+      if (closers === undefined) add(TYPESET[char] ?? toHalfWidth(char).normalize('NFKC'));
       else if (!BEFORE_PRIME.test(before)) {
         quote = { closers, at: from };
         add("'");

@@ -1,7 +1,7 @@
 // Parses a schedule's text into start values and steps. Handles only the syntax; the caller checks the meaning.
 
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
-import type { Place } from '../../base/expression.ts';
+import type { SourceSpan } from '../../base/expression.ts';
 import { clipped } from '../../base/printable.ts';
 import { t } from '../../language/translate.ts';
 import type { PastedText } from './pasted-text.ts';
@@ -9,24 +9,24 @@ import { isChange, nameOfTxn, PIECE_MAX, type ScheduleStep } from './schedule.ts
 import * as spelled from './spellings.ts';
 import { replaceNames, unquoted, valueOfLiteral } from './step-values.ts';
 
-export interface Pieces {
-  readonly start: (Place & { readonly key: Bytes; readonly value: Bytes })[];
-  readonly steps: (Place & { readonly step: ScheduleStep })[];
+export interface SchedulePieces {
+  readonly start: (SourceSpan & { readonly key: Bytes; readonly value: Bytes })[];
+  readonly steps: (SourceSpan & { readonly step: ScheduleStep })[];
   /** Whether the text had unlock steps. They are dropped, because TiKV holds a lock until its transaction ends. */
   hasUnlocks?: true;
 }
 
 /** Thrown to abort parsing. `place` is a range in the normalized text. */
 export class BadSchedule extends Error {
-  readonly place: Place;
+  readonly place: SourceSpan;
 
-  constructor({ from, to }: Place, reason: string) {
+  constructor({ from, to }: SourceSpan, reason: string) {
     super(reason);
     this.place = { from, to };
   }
 }
 
-export const readPieces = (text: PastedText): Pieces => new PieceReader(text).all();
+export const readPieces = (text: PastedText): SchedulePieces => new PieceReader(text).all();
 
 const QUOTED_MAX = 30;
 /** An expression can refer to a key only if it is spelled like this. */
@@ -35,12 +35,12 @@ const NAME = /^[\p{L}_][\p{L}\p{N}_]*$/u;
 class PieceReader {
   readonly #plain: string;
   readonly #masked: string;
-  readonly #pieces: Pieces = { start: [], steps: [] };
+  readonly #pieces: SchedulePieces = { start: [], steps: [] };
   #at = 0;
   /** The transaction that the last `T1:` named. */
   #owner: number | null = null;
   /** Where each `T1:` first appears. */
-  readonly #owners = new Map<number, Place>();
+  readonly #owners = new Map<number, SourceSpan>();
   /** Whether the steps so far form a schedule, rather than a separate list for each transaction. */
   #isSchedule = false;
   #hasName = false;
@@ -48,7 +48,7 @@ class PieceReader {
   /** The values computed but not yet written, keyed by transaction and variable name. */
   readonly #variables = new Map<string, string>();
   /** The variables that have not been used yet, keyed like `#variables`. */
-  readonly #unused = new Map<string, Place>();
+  readonly #unused = new Map<string, SourceSpan>();
 
   constructor({ plain, masked }: PastedText) {
     this.#plain = plain;
@@ -56,7 +56,7 @@ class PieceReader {
     this.#header = spelled.HEADER.exec(masked);
   }
 
-  all(): Pieces {
+  all(): SchedulePieces {
     while (this.#at < this.#masked.length) {
       if (this.#at === this.#header?.index) this.#at += this.#header[0].length;
       else if (!this.#take(spelled.LIST_MARK) && !this.#take(spelled.SEPARATOR)) this.#piece();
@@ -73,15 +73,15 @@ class PieceReader {
     return found;
   }
 
-  #since(from: number): Place {
+  #since(from: number): SourceSpan {
     return { from, to: this.#at };
   }
 
-  #textAt({ from, to }: Place): string {
+  #textAt({ from, to }: SourceSpan): string {
     return this.#plain.slice(from, to);
   }
 
-  #bytesAt(place: Place): Bytes {
+  #bytesAt(place: SourceSpan): Bytes {
     const text = this.#textAt(place);
     return text.startsWith("'") ? unquoted(text) : bytesOf(text);
   }
@@ -170,16 +170,16 @@ class PieceReader {
   }
 
   /** Some textbooks give each transaction a row, in which time runs to the right. Rows that begin in one column are a list. */
-  #inRowOrder(): Pieces['steps'] {
+  #inRowOrder(): SchedulePieces['steps'] {
     const { steps } = this.#pieces;
-    const before = ({ from }: Place): string => this.#lineBefore(from);
+    const before = ({ from }: SourceSpan): string => this.#lineBefore(from);
     const rows = [
       ...new Map(steps.toReversed().map((at) => [at.from - before(at).length, at])).values(),
     ];
     const hasCells = rows.every((first) => /[\t|]/.test(before(first)));
-    const columnOf = (at: Place): number =>
+    const columnOf = (at: SourceSpan): number =>
       (hasCells ? before(at).split(/[\t|]/) : before(at)).length;
-    const isLeftOf = (a: Place, b: Place): boolean =>
+    const isLeftOf = (a: SourceSpan, b: SourceSpan): boolean =>
       columnOf(a) + (hasCells ? 1 : a.to - a.from) <= columnOf(b);
     const isPicture =
       this.#header === null &&
@@ -272,7 +272,7 @@ class PieceReader {
   }
 
   /** Returns what is inside the brackets, and moves past them. */
-  #toClosingBracket(stepFrom: number): Place {
+  #toClosingBracket(stepFrom: number): SourceSpan {
     const from = this.#at;
     let depth = 1;
     for (const { 0: bracket, index } of this.#masked.slice(from).matchAll(/[()[\]]/g)) {
@@ -289,8 +289,8 @@ class PieceReader {
 
   #keyedStep(
     { txn, does }: { txn: number; does: Extract<ScheduleStep, { key: Bytes }>['does'] | 'scan' },
-    inside: Place,
-    place: Place,
+    inside: SourceSpan,
+    place: SourceSpan,
   ): ScheduleStep {
     const masked = this.#masked.slice(inside.from, inside.to);
     if (does === 'scan') return { txn, does, ...this.#range(masked, inside.from, place) };
@@ -335,7 +335,7 @@ class PieceReader {
     };
   }
 
-  #range(masked: string, offset: number, place: Place): { from: Bytes; to: Bytes } {
+  #range(masked: string, offset: number, place: SourceSpan): { from: Bytes; to: Bytes } {
     const found = spelled.RANGE.exec(masked)?.indices;
     const [from = '', to = ''] = [found?.[1], found?.[2]].map(
       (at) => at && this.#bytesAt({ from: offset + at[0], to: offset + at[1] }),
@@ -348,7 +348,7 @@ class PieceReader {
   }
 
   /** `r1[x=50]` gives the key's value, and `READ(A,t)` names a variable for it. */
-  #noteRead(txn: number, key: Bytes, given: Place, place: Place): void {
+  #noteRead(txn: number, key: Bytes, given: SourceSpan, place: SourceSpan): void {
     const text = this.#textAt(given).trim();
     const value = valueOfLiteral(text);
     const { start, steps } = this.#pieces;
@@ -370,7 +370,7 @@ class PieceReader {
   }
 
   /** The expression at this place, with the program's variables filled in. */
-  #expression(txn: number, place: Place): string {
+  #expression(txn: number, place: SourceSpan): string {
     const text = this.#textAt(place)
       .trim()
       .replace(/('(?:[^'\\]|\\.)*')|\s+/gs, (_, kept?: string) => kept ?? ' ');

@@ -1,14 +1,14 @@
 // Parses and validates a transaction schedule's text. Never throws on invalid input. (transactions.md#notation)
 
 import { isInRange, textOf, type Bytes } from '../../base/bytes.ts';
-import type { Place } from '../../base/expression.ts';
+import type { SourceSpan } from '../../base/expression.ts';
 import { refuse } from '../../lab/recording/recording-format.ts';
 import type { Refused } from '../../lab/verbs/refusals.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { shown } from '../../projections/state/format.ts';
 import { mistakeWords } from '../../projections/topics/wording/expression-mistake-words.ts';
 import { pastedText } from './pasted-text.ts';
-import { BadSchedule, readPieces, type Pieces } from './read-pieces.ts';
+import { BadSchedule, readPieces, type SchedulePieces } from './read-pieces.ts';
 import {
   isChange,
   isEnding,
@@ -26,9 +26,9 @@ import {
 import { COUNT, parseOver, unknownNames, valueOfLiteral } from './step-values.ts';
 
 /** `from` and `to` delimit the offending characters. */
-export type ScheduleRefused = Refused & Place;
+export type ScheduleSyntaxError = Refused & SourceSpan;
 
-export type ScheduleRead =
+export type ScheduleParse =
   | {
       readonly ok: true;
       readonly schedule: Schedule;
@@ -37,14 +37,14 @@ export type ScheduleRead =
       /** Whether the text had unlock steps, which the schedule omits. */
       readonly hasUnlocks?: true | undefined;
     }
-  | ScheduleRefused;
+  | ScheduleSyntaxError;
 
 interface ReadOptions {
   /** Whether Loom printed the text. It then includes the implied commits, which must not count toward the step limit. */
   readonly isPrinted?: boolean;
 }
 
-export function readSchedule(text: string, { isPrinted = false }: ReadOptions = {}): ScheduleRead {
+export function readSchedule(text: string, { isPrinted = false }: ReadOptions = {}): ScheduleParse {
   if (text.length > TEXT_MAX) {
     const reason = t('A schedule has at most {most, number} characters, as in r1(x) w2(x) c1 c2.', {
       most: TEXT_MAX,
@@ -68,7 +68,7 @@ export function readSchedule(text: string, { isPrinted = false }: ReadOptions = 
   }
 }
 
-function scheduleOf(pieces: Pieces): Schedule {
+function scheduleOf(pieces: SchedulePieces): Schedule {
   const steps = pieces.steps.map(({ step }) => step);
   const implied = txnsOf({ steps })
     .filter((txn) => !steps.some((step) => step.txn === txn && isEnding(step)))
@@ -79,7 +79,7 @@ function scheduleOf(pieces: Pieces): Schedule {
   };
 }
 
-function checkLimits({ start, steps }: Pieces, isPrinted: boolean): void {
+function checkLimits({ start, steps }: SchedulePieces, isPrinted: boolean): void {
   if (steps.length === 0)
     throw new BadSchedule(
       { from: 0, to: Infinity },
@@ -127,7 +127,7 @@ function checkLimits({ start, steps }: Pieces, isPrinted: boolean): void {
   }
 }
 
-function checkKey(keys: Set<Bytes>, key: Bytes, place: Place): void {
+function checkKey(keys: Set<Bytes>, key: Bytes, place: SourceSpan): void {
   if (key === '') throw new BadSchedule(place, t('A key needs a name, as in x=100.'));
   checkLength(key, place);
   if (keys.add(key).size > KEYS_MAX)
@@ -139,7 +139,7 @@ function checkKey(keys: Set<Bytes>, key: Bytes, place: Place): void {
     );
 }
 
-function checkLength(bytes: Bytes, place: Place): void {
+function checkLength(bytes: Bytes, place: SourceSpan): void {
   if (textOf(bytes).length > PIECE_MAX)
     throw new BadSchedule(
       place,
@@ -147,7 +147,7 @@ function checkLength(bytes: Bytes, place: Place): void {
     );
 }
 
-function checkPrograms({ steps }: Pieces, keys: readonly Bytes[], plain: string): void {
+function checkPrograms({ steps }: SchedulePieces, keys: readonly Bytes[], plain: string): void {
   for (const [index, { step, ...place }] of steps.entries()) {
     const earlier = steps
       .slice(0, index)
@@ -173,7 +173,7 @@ function checkPrograms({ steps }: Pieces, keys: readonly Bytes[], plain: string)
       if (expression === undefined || valueOfLiteral(expression) !== null) continue;
       // The expression may have been substituted from a variable defined elsewhere.
       const at = plain.slice(0, place.to).lastIndexOf(expression);
-      const within = (from: number, to: number): Place =>
+      const within = (from: number, to: number): SourceSpan =>
         at < place.from ? place : { from: at + from, to: at + to };
       const [unread] = unknownNames(expression, (key) => read.has(key));
       if (unread !== undefined)

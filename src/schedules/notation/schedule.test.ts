@@ -6,10 +6,10 @@ import { scheduleOf, smallSchedules } from '../../testing/harness/drivers/schedu
 import { permutations } from '../../testing/harness/oracles/schedule-model.ts';
 import { conflictWords, testConflicts } from './conflicts.ts';
 import { addStep, moveStep, nextOtherStep, removeStep, stepIds } from './edit-schedule.ts';
-import { inOrder, listOrders, orderOf, ORDERS_MAX, serialForm } from './orders.ts';
+import { inOrder, listOrders, interleavingOf, ORDERS_MAX, serialForm } from './orders.ts';
 import { printSchedule } from './print-schedule.ts';
 import { isChange, programsOf, txnsOf, type ScheduleStep } from './schedule.ts';
-import { computeValue, ownValues } from './step-values.ts';
+import { computeValue, defaultWriteValues } from './step-values.ts';
 
 describe('edits', () => {
   test('a move changes only the order, and passes every other step on its way', () => {
@@ -80,7 +80,7 @@ describe('orders', () => {
     expect(orders).toHaveLength(Math.min(count, ORDERS_MAX));
     expect(orders).toEqual([...new Set(orders)].toSorted());
     const turns = new Set(orders.map((order) => order.split('').toSorted().join('')));
-    expect([...turns]).toEqual([orderOf(schedule).split('').toSorted().join('')]);
+    expect([...turns]).toEqual([interleavingOf(schedule).split('').toSorted().join('')]);
   });
 
   test('a sample is even, and does not depend on the order that is shown', () => {
@@ -97,7 +97,7 @@ describe('orders', () => {
   test('a schedule is its programs in its order', () => {
     fc.assert(
       fc.property(smallSchedules, (schedule) => {
-        expect(inOrder(serialForm(schedule), orderOf(schedule))).toEqual(schedule);
+        expect(inOrder(serialForm(schedule), interleavingOf(schedule))).toEqual(schedule);
       }),
     );
   });
@@ -161,7 +161,7 @@ describe('values', () => {
   });
 
   test('a write without a value gets one of its own, which is the same in every order', () => {
-    const valuesIn = (text: string) => [...ownValues(scheduleOf(text)).values()];
+    const valuesIn = (text: string) => [...defaultWriteValues(scheduleOf(text)).values()];
     expect(valuesIn('x=101 w2(x) w1(x) w1(y=201) w2(y)')).toEqual(['102', '202', '203']);
     expect(valuesIn('x=101 w1(x) w1(y=201) w2(x) w2(y)')).toEqual(['102', '202', '203']);
   });

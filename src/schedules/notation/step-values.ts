@@ -2,8 +2,8 @@
 // the value that the transaction last read for it.
 
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
-import { evaluate, type Evaluated } from '../../base/expression-interpreter.ts';
-import { parseExpression, type Parsed } from '../../base/expression-parser.ts';
+import { evaluate, type EvaluateResult } from '../../base/expression-interpreter.ts';
+import { parseExpression, type ParseResult } from '../../base/expression-parser.ts';
 import type { Value, Vocabulary } from '../../base/expression.ts';
 import { bytesOfPrintable, printable } from '../../base/printable.ts';
 import { MATH_FUNCTIONS } from '../../lab/conditions/math-functions.ts';
@@ -75,7 +75,7 @@ function valueOfRead(bytes: Bytes | null): Value {
 export function parseOver(
   expression: string,
   read: ReadValues,
-): Parsed & { readonly vocabulary: Vocabulary } {
+): ParseResult & { readonly vocabulary: Vocabulary } {
   const names: [string, () => Value][] = [];
   const text = expression.replace(NAMES, (name) => {
     if (name.startsWith("'") && !name.includes('\\')) return name;
@@ -89,7 +89,7 @@ export function parseOver(
   return { ...parseExpression(text, vocabulary), vocabulary };
 }
 
-export function evaluateOver(expression: string, read: ReadValues): Evaluated {
+export function evaluateOver(expression: string, read: ReadValues): EvaluateResult {
   const parsed = parseOver(expression, read);
   return parsed.ok ? evaluate(parsed.expression, parsed.vocabulary) : parsed;
 }
@@ -117,7 +117,7 @@ export const withValues = (expression: string, read: ReadValues): string =>
  * Assigns a value to each write that has none, by step index. T2's first is 201 and its second 202, in every order. If
  * other steps compute values, these are spaced far apart so that a small addition cannot cause a collision.
  */
-export function ownValues({ start, steps }: Schedule): Map<number, Bytes> {
+export function defaultWriteValues({ start, steps }: Schedule): Map<number, Bytes> {
   const given = steps.flatMap((step) => (isChange(step) ? (step.value ?? []) : []));
   const taken = new Set([...start.map(([, value]) => value), ...given.map(valueOfLiteral)]);
   const unit = taken.has(null) ? 100 : 1;

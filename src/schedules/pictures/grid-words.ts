@@ -1,14 +1,14 @@
 // Text for the grids that show a schedule's result for every order and every crash.
 
 import { paragraph, t } from '../../language/translate.ts';
-import type { Words } from '../../projections/explanations/narrator/told.ts';
+import type { Wording } from '../../projections/explanations/narrator/narration.ts';
 import { listed, nodeName, shown } from '../../projections/state/format.ts';
 import type { Mode } from '../../sim/mark.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import type { OrderList } from '../notation/orders.ts';
 import { nameOfTxn } from '../notation/schedule.ts';
-import type { Crash, CrashPoint, CrashResult, Victim } from '../runs/crashes.ts';
-import type { ScheduleOutcome } from '../runs/outcome.ts';
+import type { ScheduleCrash, CrashPoint, CrashResult, CrashVictim } from '../runs/crashes.ts';
+import type { OrderOutcome } from '../runs/outcome.ts';
 
 export const MODE_TITLES: Readonly<Record<Mode, () => string>> = {
   none: () => t('No transactions'),
@@ -18,16 +18,16 @@ export const MODE_TITLES: Readonly<Record<Mode, () => string>> = {
   'lock-reads': () => t('Lock reads too'),
 };
 
-export const OUTCOME_WORDS: Readonly<Record<ScheduleOutcome, () => string>> = {
+export const OUTCOME_WORDS: Readonly<Record<OrderOutcome, () => string>> = {
   right: () => t('as if one ran first'),
   waited: () => t('one waits'),
   failed: () => t('one fails'),
   wrong: () => t('wrong result'),
 };
 
-export type OutcomeCounts = Readonly<Record<ScheduleOutcome, number>>;
+export type OutcomeCounts = Readonly<Record<OrderOutcome, number>>;
 
-export function countOutcomes(outcomes: readonly (ScheduleOutcome | undefined)[]): OutcomeCounts {
+export function countOutcomes(outcomes: readonly (OrderOutcome | undefined)[]): OutcomeCounts {
   const counts = { right: 0, waited: 0, failed: 0, wrong: 0 };
   for (const outcome of outcomes) if (outcome !== undefined) counts[outcome] += 1;
   return counts;
@@ -72,7 +72,7 @@ export const pointWords = (point: CrashPoint): string =>
     ? COMMIT_POINTS[point.step]()
     : t('{done, plural, =0 {Before the first write} other {After write #}}', { done: point.done });
 
-export function victimWords(victim: Victim): string {
+export function victimWords(victim: CrashVictim): string {
   if (victim.type === 'leader') return t('The leader of {key}', { key: shown(victim.key) });
   return victim.type === 'pd' ? nodeName('pd1') : t('The client');
 }
@@ -105,9 +105,9 @@ export function halvesWords({
 }
 
 export function crashWords(
-  { txn, point, victim }: Crash,
+  { txn, point, victim }: ScheduleCrash,
   { left, answer, killed, read, stillLocked }: CrashResult,
-): Words {
+): Wording {
   const name = nameOfTxn(txn);
   const values = read.map(([key, value]) =>
     value === null

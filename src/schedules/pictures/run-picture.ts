@@ -1,59 +1,59 @@
 // Converts one run of a schedule into plain data for the page and the CLI: at its end, after each step, or with a crash.
 
 import { t } from '../../language/translate.ts';
-import type { Words } from '../../projections/explanations/narrator/told.ts';
-import type { TableAsk } from '../../projections/pictures/steps/steps-table.ts';
+import type { Wording } from '../../projections/explanations/narrator/narration.ts';
+import type { StepsTableOptions } from '../../projections/pictures/steps/steps-table.ts';
 import { rowText } from '../../projections/pictures/steps/steps-text.ts';
 import type { Pair } from '../../projections/state/txn-log.ts';
-import { accountOf } from '../../projections/topics/attempts/attempts.ts';
-import { playCrash, READER, type Crash } from '../runs/crashes.ts';
+import { txnHistoryOf } from '../../projections/topics/attempts/attempts.ts';
+import { playCrash, READER, type ScheduleCrash } from '../runs/crashes.ts';
 import {
   brokenChecks,
   judgeRun,
   playToEnd,
   type EndedRun,
-  type ScheduleOutcome,
+  type OrderOutcome,
 } from '../runs/outcome.ts';
 import type { RunPlan } from '../runs/prepared-cluster.ts';
 import { SchedulePlayer } from '../runs/schedule-player.ts';
 import { crashWords } from './grid-words.ts';
-import { runWords, stepWords, type RunWords } from './run-words.ts';
+import { runWords, scheduleStepWords, type RunWords } from './run-words.ts';
 import { scheduleTable, type ScheduleTable } from './schedule-table.ts';
 
 export interface RunPicture {
   readonly table: ScheduleTable;
   readonly words: RunWords;
   /** Null in the middle of a run and for a crash. */
-  readonly outcome: ScheduleOutcome | null;
+  readonly outcome: OrderOutcome | null;
   /** The values that each step read, by step index. Present only for a complete run without a crash. */
   readonly values?: readonly (readonly Pair[] | undefined)[];
   /** The ids of the safety checks that have failed. */
   readonly broken: readonly string[];
 }
 
-export interface RunAsk {
+export interface RunPictureArgs {
   readonly plan: RunPlan;
-  readonly crash?: Crash | undefined;
-  readonly folds?: TableAsk['folds'];
+  readonly crash?: ScheduleCrash | undefined;
+  readonly folds?: StepsTableOptions['folds'];
 }
 
-export function pictureOf(run: EndedRun, folds: TableAsk['folds'] = {}): RunPicture {
+export function pictureOf(run: EndedRun, folds: StepsTableOptions['folds'] = {}): RunPicture {
   const { player, verdict, outcome } = run;
   const table = scheduleTable(player, { verdict, folds });
   const values = player.results.map((result) => result?.values);
   return { table, words: runWords(run), outcome, values, broken: brokenChecks(player) };
 }
 
-export async function drawRun({ plan, crash, folds = {} }: RunAsk): Promise<RunPicture> {
+export async function drawRun({ plan, crash, folds = {} }: RunPictureArgs): Promise<RunPicture> {
   if (crash === undefined) return pictureOf(await playToEnd(plan), folds);
   const { player, result } = await playCrash(plan, crash);
   // A crash is meant to show how the reader handles a lock, so those steps start expanded.
   const reads =
-    accountOf(player.lab.world).attempts.find(({ name }) => name === READER)?.steps ?? [];
-  const meetings = reads.filter(({ parts }) => parts.length > 0);
-  const unfolded = Object.fromEntries(meetings.map(({ n }) => [n, true]));
+    txnHistoryOf(player.lab.world).attempts.find(({ name }) => name === READER)?.steps ?? [];
+  const lockedReads = reads.filter(({ parts }) => parts.length > 0);
+  const unfolded = Object.fromEntries(lockedReads.map(({ n }) => [n, true]));
   const table = scheduleTable(player, { folds: { ...unfolded, ...folds }, endsEarly: true });
-  const op = (meetings[0] ?? reads[0])?.op ?? null;
+  const op = (lockedReads[0] ?? reads[0])?.op ?? null;
   return {
     table,
     words: { ...crashWords(crash, result), op },
@@ -63,8 +63,8 @@ export async function drawRun({ plan, crash, folds = {} }: RunAsk): Promise<RunP
 }
 
 /** Describes what the step at `index` just did. A step that sent no request uses its row's text. */
-export function wordsAfter(player: SchedulePlayer, index: number): Words {
-  if (player.results[index]?.ops.length !== 0) return stepWords(player, index);
+export function wordsAfter(player: SchedulePlayer, index: number): Wording {
+  if (player.results[index]?.ops.length !== 0) return scheduleStepWords(player, index);
   const { rows, stepAt } = scheduleTable(player, {});
   const row = rows[stepAt.indexOf(index)];
   return { what: row ? rowText(row) : '', then: null };
@@ -75,22 +75,22 @@ export async function drawFrames(plan: RunPlan): Promise<RunPicture[]> {
   const player = await SchedulePlayer.start(plan);
   const { lab, results } = player;
   const frames: RunPicture[] = [];
-  const add = ({ what, then }: Words): void => {
+  const add = ({ what, then }: Wording): void => {
     const table = scheduleTable(player, {});
     frames.push({ table, words: { what, then, op: null }, outcome: null, broken: [] });
   };
   add({ what: t('What will each step get?'), then: null });
   for (;;) {
     const index = player.next;
-    const given = lab.conductor.commands.length;
+    const issued = lab.conductor.commands.length;
     if (!(await player.playNext())) break;
-    if (results[index]?.ops.length === 0 || lab.conductor.commands.length > given)
+    if (results[index]?.ops.length === 0 || lab.conductor.commands.length > issued)
       add(wordsAfter(player, index));
   }
   return [...frames, pictureOf(judgeRun(player))];
 }
 
-export async function recordSchedule({ plan, crash }: RunAsk): Promise<string> {
+export async function recordSchedule({ plan, crash }: RunPictureArgs): Promise<string> {
   const { player } = await (crash === undefined ? playToEnd(plan) : playCrash(plan, crash));
   return player.lab.export();
 }

@@ -3,18 +3,18 @@
 import { bytesOf } from '../../base/bytes.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { narrate } from '../../projections/explanations/narrator/narrate.ts';
-import type { Words } from '../../projections/explanations/narrator/told.ts';
+import type { Wording } from '../../projections/explanations/narrator/narration.ts';
 import { expressionWords } from '../../projections/pictures/steps/step-words.ts';
 import type { Operation } from '../../projections/state/clients.ts';
 import { listed, shown } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
-import type { Step } from '../../projections/topics/attempts/attempt.ts';
-import { accountOf } from '../../projections/topics/attempts/attempts.ts';
+import type { TxnStep } from '../../projections/topics/attempts/attempt.ts';
+import { txnHistoryOf } from '../../projections/topics/attempts/attempts.ts';
 import { isReading } from '../../projections/topics/attempts/steps.ts';
 import { verdictWords } from '../../projections/topics/attempts/verdict-words.ts';
 import { endedSentence } from '../../projections/topics/clients/outcome-words.ts';
-import { readReason } from '../../projections/topics/clients/reading-words.ts';
-import { operation } from '../../projections/topics/cluster/questions.ts';
+import { readReason } from '../../projections/topics/clients/read-details-words.ts';
+import { operation } from '../../projections/topics/cluster/selectors.ts';
 import {
   conflictCause,
   conflictOf,
@@ -26,7 +26,7 @@ import { replaceNames, valueOfLiteral } from '../notation/step-values.ts';
 import type { EndedRun } from '../runs/outcome.ts';
 import type { SchedulePlayer } from '../runs/schedule-player.ts';
 
-export interface RunWords extends Words {
+export interface RunWords extends Wording {
   /** The operation that Why should explain. */
   readonly op: number | null;
   /** A rule that decided the outcome. Switching it off shows what it is for. */
@@ -35,10 +35,10 @@ export interface RunWords extends Words {
 
 export const WRITE_CONFLICT = 'txn/write-conflict';
 
-type Named = Step & { readonly name: string };
+type NamedStep = TxnStep & { readonly name: string };
 
-const stepsIn = (world: World): Named[] =>
-  accountOf(world)
+const stepsIn = (world: World): NamedStep[] =>
+  txnHistoryOf(world)
     .attempts.filter(({ origin }) => origin !== 'setup')
     .flatMap(({ name, steps }) => steps.map((step) => ({ ...step, name })))
     .toSorted((a, b) => a.n - b.n);
@@ -74,7 +74,7 @@ function sqlOf({ key, value = '', condition }: ChangeStep): string {
 
 function wrongWords(
   { verdict, player }: EndedRun,
-  steps: readonly Named[],
+  steps: readonly NamedStep[],
   tellsRemedy: boolean,
 ): RunWords {
   const { plan, results } = player;
@@ -110,14 +110,14 @@ function wrongWords(
 }
 
 /** Whether the transaction waited for another's lock, and this later read still missed a newer version. */
-const isStaleAfterWait = (world: World, read: Named, steps: readonly Named[]): boolean =>
+const isStaleAfterWait = (world: World, read: NamedStep, steps: readonly NamedStep[]): boolean =>
   read.ops.some((op) => operation(world, op)?.reading?.keys.some(({ newer }) => newer)) &&
   steps.some(
     ({ name, n, parts }) =>
       name === read.name && n < read.n && parts.some(({ type }) => type === 'met'),
   );
 
-function failedWords({ verdict, player }: EndedRun, steps: readonly Named[]): RunWords {
+function failedWords({ verdict, player }: EndedRun, steps: readonly NamedStep[]): RunWords {
   const { world } = player.lab;
   const [serial] = verdictWords(verdict);
   const failed = steps.find(({ failure }) => failure !== null);
@@ -135,11 +135,11 @@ function failedWords({ verdict, player }: EndedRun, steps: readonly Named[]): Ru
     };
   }
   const { name, op } = failed;
-  const circle = failed.parts
+  const cycle = failed.parts
     .flatMap((part) => (part.type === 'deadlock' ? [part.circle] : []))
     .at(-1);
-  if (circle !== undefined) {
-    const waits = circle.map(({ txn, waitForTxn, key }) =>
+  if (cycle !== undefined) {
+    const waits = cycle.map(({ txn, waitForTxn, key }) =>
       t('{name} needs {holder}’s lock on {key}', {
         name: txnName(world, txn),
         holder: txnName(world, waitForTxn),
@@ -187,7 +187,7 @@ function failedWords({ verdict, player }: EndedRun, steps: readonly Named[]): Ru
 const answerWords = (name: string, asked: Operation | null): string | null =>
   asked?.outcome ? endedSentence(name, { ...asked, outcome: asked.outcome }) : null;
 
-function waitedWords({ verdict, player }: EndedRun, steps: readonly Named[]): RunWords {
+function waitedWords({ verdict, player }: EndedRun, steps: readonly NamedStep[]): RunWords {
   const { world } = player.lab;
   const waiter = steps.find(({ parts }) => parts.some(({ type }) => type === 'met'));
   const { key = '', lockTs = 0 } = waiter?.parts.find(({ type }) => type === 'met') ?? {};
@@ -218,7 +218,7 @@ function waitedWords({ verdict, player }: EndedRun, steps: readonly Named[]): Ru
   };
 }
 
-function rightWords({ verdict, player }: EndedRun, steps: readonly Named[]): RunWords {
+function rightWords({ verdict, player }: EndedRun, steps: readonly NamedStep[]): RunWords {
   const { world } = player.lab;
   const [what] = verdictWords(verdict);
   // A read that missed a write is the one that needs explaining.
@@ -237,7 +237,7 @@ function rightWords({ verdict, player }: EndedRun, steps: readonly Named[]): Run
 }
 
 /** Describes what the step at `index` just did. The narrator would call its client c1, which here looks like a commit. */
-export function stepWords({ lab, plan, results }: SchedulePlayer, index: number): Words {
+export function scheduleStepWords({ lab, plan, results }: SchedulePlayer, index: number): Wording {
   const { what, then } = narrate(lab.world, lab.conductor.now);
   const step = plan.schedule.steps[index];
   const { hasWaited, hasFailed } = results[index] ?? {};

@@ -1,14 +1,14 @@
 // Builds the steps table for a schedule's run, adding a row for each step that left no record in the journal.
 
 import { t } from '../../language/translate.ts';
-import { newRow, type Row } from '../../projections/pictures/steps/row.ts';
+import { newRow, type StepsRow } from '../../projections/pictures/steps/row.ts';
 import { expressionWords, stepLabel } from '../../projections/pictures/steps/step-words.ts';
 import {
   stepsTable,
   type StepsTable,
-  type TableAsk,
+  type StepsTableOptions,
 } from '../../projections/pictures/steps/steps-table.ts';
-import { OWN_VOICE } from '../../projections/topics/wording/voice.ts';
+import { AS_USER } from '../../projections/topics/wording/perspective.ts';
 import { stepIds } from '../notation/edit-schedule.ts';
 import {
   isChange,
@@ -18,9 +18,9 @@ import {
   txnsOf,
   type ScheduleStep,
 } from '../notation/schedule.ts';
-import { ownValues, valueOfLiteral } from '../notation/step-values.ts';
+import { defaultWriteValues, valueOfLiteral } from '../notation/step-values.ts';
 import { clientOfTxn } from '../runs/prepared-cluster.ts';
-import type { SchedulePlayer, StepResult } from '../runs/schedule-player.ts';
+import type { SchedulePlayer, StepOutcome } from '../runs/schedule-player.ts';
 
 export interface ScheduleTable extends StepsTable {
   /** For each row, the index of the schedule's step that begins there, if one does. */
@@ -48,7 +48,7 @@ export function plannedLabel(step: ScheduleStep, ownValue?: string): string {
     : t('{step} if {condition}', { step: label, condition: expressionWords(step.condition) });
 }
 
-function remarkOn({ skipped, expression = '' }: StepResult, isAlone: boolean): Partial<Row> {
+function remarkOn({ skipped, expression = '' }: StepOutcome, isAlone: boolean): Partial<StepsRow> {
   const values = expressionWords(expression);
   switch (skipped) {
     case 'condition':
@@ -72,12 +72,12 @@ function remarkOn({ skipped, expression = '' }: StepResult, isAlone: boolean): P
 
 export function scheduleTable(
   { lab, plan, results }: SchedulePlayer,
-  ask: Pick<TableAsk, 'folds' | 'verdict'> & { readonly endsEarly?: boolean },
+  ask: Pick<StepsTableOptions, 'folds' | 'verdict'> & { readonly endsEarly?: boolean },
 ): ScheduleTable {
   const { schedule, mode } = plan;
   const ids = stepIds(schedule);
-  const own = ownValues(schedule);
-  const extraRows = schedule.steps.flatMap((step, index): Row | [] => {
+  const own = defaultWriteValues(schedule);
+  const extraRows = schedule.steps.flatMap((step, index): StepsRow | [] => {
     const result = results[index];
     if (result === undefined ? ask.endsEarly : result.ops.length > 0) return [];
     return newRow({
@@ -97,7 +97,8 @@ export function scheduleTable(
     keys: keysOf(schedule),
     keysShown: KEYS_MAX,
     // The kill is attributed to the user, and the rest of a crash to the experiment.
-    voiceAt: (_, { type }) => (type === 'kill' ? OWN_VOICE : { ...OWN_VOICE, actor: 'experiment' }),
+    perspectiveAt: (_, { type }) =>
+      type === 'kill' ? AS_USER : { ...AS_USER, actor: 'experiment' },
     extraRows,
   });
   const firstRows = results.map((result, index) =>

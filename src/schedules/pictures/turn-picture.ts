@@ -2,11 +2,11 @@
 // remaining steps.
 
 import { t } from '../../language/translate.ts';
-import type { Words } from '../../projections/explanations/narrator/told.ts';
+import type { Wording } from '../../projections/explanations/narrator/narration.ts';
 import { listed } from '../../projections/state/format.ts';
-import { indexesOf, inOrder, orderOf, serialForm } from '../notation/orders.ts';
+import { indexesOf, inOrder, interleavingOf, serialForm } from '../notation/orders.ts';
 import { nameOfTxn, programsOf, txnsOf, type Schedule } from '../notation/schedule.ts';
-import { ownValues } from '../notation/step-values.ts';
+import { defaultWriteValues } from '../notation/step-values.ts';
 import { judgeRun } from '../runs/outcome.ts';
 import type { RunPlan } from '../runs/prepared-cluster.ts';
 import { SchedulePlayer } from '../runs/schedule-player.ts';
@@ -14,13 +14,13 @@ import { pictureOf, wordsAfter, type RunPicture } from './run-picture.ts';
 import { runWords } from './run-words.ts';
 import { plannedLabel, scheduleTable } from './schedule-table.ts';
 
-export interface TurnAsk {
+export interface TurnRequest {
   readonly plan: RunPlan;
   /** The transactions chosen so far, written like an order: `010`. */
   readonly given: string;
 }
 
-export interface ProgramLeft {
+export interface RemainingProgram {
   readonly txn: number;
   /** The labels of the steps that have not had their turn. */
   readonly steps: readonly string[];
@@ -31,7 +31,7 @@ export interface TurnPicture extends RunPicture {
   /** The plan's schedule, with the chosen steps first. The table's `stepAt` refers to it. */
   readonly schedule: Schedule;
   /** Listed in the order of `txnsOf`, so a program's index is its digit in `given`. */
-  readonly programs: readonly ProgramLeft[];
+  readonly programs: readonly RemainingProgram[];
   /** The whole order, once every transaction has ended. */
   readonly order: string | null;
 }
@@ -46,15 +46,15 @@ function stepsChosen({ schedule, mode }: RunPlan, given: string): string[] {
   });
 }
 
-export async function drawTurns({ plan, given }: TurnAsk): Promise<TurnPicture> {
+export async function drawTurns({ plan, given }: TurnRequest): Promise<TurnPicture> {
   const chosen = stepsChosen(plan, given);
-  const rest = orderOf(serialForm(plan.schedule)).split('');
+  const rest = interleavingOf(serialForm(plan.schedule)).split('');
   for (const who of chosen) rest.splice(rest.indexOf(who), 1);
   const order = [...chosen, ...rest].join('');
   const schedule = inOrder(plan.schedule, order);
   const player = await SchedulePlayer.start({ ...plan, schedule });
   const due = indexesOf(schedule, chosen.join(''));
-  let words: Words = { what: t('Whose step comes first?'), then: null };
+  let words: Wording = { what: t('Whose step comes first?'), then: null };
   for (;;) {
     const index = player.nextOf(due);
     if (!(await player.playNext({ index }))) break;
@@ -91,16 +91,16 @@ export async function drawTurns({ plan, given }: TurnAsk): Promise<TurnPicture> 
   };
 }
 
-function programLeft(player: SchedulePlayer, txn: number): ProgramLeft {
+function programLeft(player: SchedulePlayer, txn: number): RemainingProgram {
   const { schedule, mode } = player.plan;
-  const own = ownValues(schedule);
+  const own = defaultWriteValues(schedule);
   const left = [...schedule.steps.entries()].filter(
     ([index, step]) => step.txn === txn && player.results[index] === undefined,
   );
   const steps = left
     .filter(([, { does }], place) => place === 0 || mode !== 'none' || does !== 'commit')
     .map(([index, step]) => plannedLabel(step, own.get(index)));
-  const standing = player.standingOf(txn);
-  if (standing !== 'running') return { txn, steps, state: standing };
+  const status = player.standingOf(txn);
+  if (status !== 'running') return { txn, steps, state: status };
   return { txn, steps, state: left.length > 0 ? 'ready' : 'done' };
 }

@@ -3,17 +3,17 @@
 
 import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
-import { settleInTurn } from '../../lab/settle.ts';
+import { settleInTurn } from '../../lab/core/settle.ts';
 import { lockExpiry } from '../../projections/pictures/steps/key-stacks.ts';
 import type { Pair } from '../../projections/state/txn-log.ts';
 import { cancelsOut } from '../../projections/topics/attempts/accesses.ts';
-import type { Attempt } from '../../projections/topics/attempts/attempt.ts';
-import { accountOf } from '../../projections/topics/attempts/attempts.ts';
+import type { TxnAttempt } from '../../projections/topics/attempts/attempt.ts';
+import { txnHistoryOf } from '../../projections/topics/attempts/attempts.ts';
 import { commitTsOf } from '../../projections/topics/attempts/units.ts';
-import { clientStanding } from '../../projections/topics/clients/standing.ts';
+import { clientStatus } from '../../projections/topics/clients/client-status.ts';
 import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
-import { operation } from '../../projections/topics/cluster/questions.ts';
-import { leaderOfKey, versionsOfKey } from '../../projections/topics/transactions/key-home.ts';
+import { operation } from '../../projections/topics/cluster/selectors.ts';
+import { leaderOfKey, versionsOfKey } from '../../projections/topics/transactions/key-lookup.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import {
@@ -38,14 +38,14 @@ export type CrashPoint =
       readonly writes: number;
     };
 
-export type Victim =
+export type CrashVictim =
   | { readonly type: 'client' | 'pd' }
   | { readonly type: 'leader'; readonly key: Bytes };
 
-export interface Crash {
+export interface ScheduleCrash {
   readonly txn: number;
   readonly point: CrashPoint;
-  readonly victim: Victim;
+  readonly victim: CrashVictim;
 }
 
 export interface CrashResult {
@@ -64,9 +64,9 @@ export interface CrashResult {
 export const READER = 'R';
 /** Long enough for an election. PD has only one member, so while it is down the commit can only wait. */
 const DOWN_FOR: Micros = 3_000_000;
-const LOOK_AFTER_EXPIRY: Micros = 100_000;
+const EXPIRY_MARGIN: Micros = 100_000;
 
-export const victimsOf = (schedule: Schedule): Victim[] => [
+export const victimsOf = (schedule: Schedule): CrashVictim[] => [
   { type: 'client' },
   ...keysOf(schedule).map((key) => ({ type: 'leader', key }) as const),
   { type: 'pd' },
@@ -82,11 +82,11 @@ async function playUpTo(player: SchedulePlayer, index: number): Promise<boolean>
   return player.next === index;
 }
 
-const attemptsOf = ({ lab }: SchedulePlayer, txn: number): Attempt[] =>
-  accountOf(lab.world).attempts.filter(({ name }) => name === nameOfTxn(txn));
+const attemptsOf = ({ lab }: SchedulePlayer, txn: number): TxnAttempt[] =>
+  txnHistoryOf(lab.world).attempts.filter(({ name }) => name === nameOfTxn(txn));
 
 /** Each write that would make a version, as its attempt and its key. */
-const writesOf = (player: SchedulePlayer, txn: number): (readonly [Attempt, Bytes])[] =>
+const writesOf = (player: SchedulePlayer, txn: number): (readonly [TxnAttempt, Bytes])[] =>
   attemptsOf(player, txn).flatMap((attempt) =>
     attempt.writes.flatMap(([key]) => (cancelsOut(attempt, key) ? [] : [[attempt, key] as const])),
   );
@@ -97,9 +97,9 @@ async function* heldSteps(player: SchedulePlayer, txn: number): AsyncGenerator<C
   const client = clientOfTxn(plan.schedule, txn);
   await player.playNext({ stepwise: true });
   for (;;) {
-    const standing = clientStanding(lab.world, client);
-    if (standing.type !== 'held') return;
-    yield standing.step;
+    const status = clientStatus(lab.world, client);
+    if (status.type !== 'held') return;
+    yield status.step;
     await player.give({ type: 'continue-commit', client, toEnd: false });
     await settleInTurn(lab);
   }
@@ -136,7 +136,7 @@ export async function findCrashPoints(job: {
 /** The schedule ends with this transaction, so that no later write hides what the crash left. */
 export async function playCrash(
   plan: RunPlan,
-  { txn, point, victim }: Crash,
+  { txn, point, victim }: ScheduleCrash,
 ): Promise<{ readonly player: SchedulePlayer; readonly result: CrashResult }> {
   const player = await SchedulePlayer.start(plan);
   const { lab } = player;
@@ -149,7 +149,7 @@ export async function playCrash(
   const node = victim.type === 'leader' ? leaderOfKey(world, victim.key) : pdLeader(world);
   const killed = victim.type === 'client' ? client : must(node, 'a node to kill');
   await player.give({ type: 'kill', node: killed });
-  if (killed === client) await outwaitLocks(player);
+  if (killed === client) await waitForLockExpiry(player);
   else if (point.type === 'gap') await player.playNext({ within: DOWN_FOR });
   else {
     await player.give({ type: 'continue-commit', client, toEnd: true });
@@ -165,7 +165,7 @@ export async function playCrash(
   }
   const answer = answerOf(player, ending);
   const read = await readEveryKey(player, reader);
-  const versions = accountOf(world).keys;
+  const versions = txnHistoryOf(world).keys;
   const writes = writesOf(player, txn);
   // Once the reader knows that a transaction has committed, it takes the values from its other locks and leaves them there.
   const applied = writes.filter(
@@ -174,8 +174,8 @@ export async function playCrash(
       (versionsOfKey(world, key)?.lock?.startTs === attempt.startTs &&
         commitTsOf(world, attempt) !== null),
   ).length;
-  const wanted = point.type === 'gap' ? point.writes : writes.length;
-  const left = applied === 0 ? 'nothing' : applied < wanted ? 'half' : 'all';
+  const expected = point.type === 'gap' ? point.writes : writes.length;
+  const left = applied === 0 ? 'nothing' : applied < expected ? 'half' : 'all';
   const stillLocked = writes.flatMap(([{ startTs }, key]) =>
     versionsOfKey(world, key)?.lock?.startTs === startTs ? key : [],
   );
@@ -186,10 +186,10 @@ export async function playCrash(
 }
 
 /** A reader would skip an undecided transaction's live lock, but rolls back an expired one. */
-async function outwaitLocks({ lab, plan }: SchedulePlayer): Promise<void> {
+async function waitForLockExpiry({ lab, plan }: SchedulePlayer): Promise<void> {
   await settleInTurn(lab);
   const expiries = keysOf(plan.schedule).flatMap((key) => lockExpiry(lab.world, key) ?? []);
-  if (expiries.length > 0) await lab.conductor.advance(Math.max(...expiries) + LOOK_AFTER_EXPIRY);
+  if (expiries.length > 0) await lab.conductor.advance(Math.max(...expiries) + EXPIRY_MARGIN);
 }
 
 function answerOf({ lab, results }: SchedulePlayer, ending: number): CrashResult['answer'] {

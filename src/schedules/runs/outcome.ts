@@ -3,7 +3,11 @@
 import { must } from '../../base/assert.ts';
 import type { Pair } from '../../projections/state/txn-log.ts';
 import { unitsOf } from '../../projections/topics/attempts/units.ts';
-import { valueAt, verdictOn, type Verdict } from '../../projections/topics/attempts/verdict.ts';
+import {
+  valueAt,
+  judgeUnits,
+  type SerialVerdict,
+} from '../../projections/topics/attempts/verdict.ts';
 import { keysOf } from '../notation/schedule.ts';
 import type { RunPlan } from './prepared-cluster.ts';
 import { SchedulePlayer } from './schedule-player.ts';
@@ -11,12 +15,12 @@ import { SchedulePlayer } from './schedule-player.ts';
 /** A run's outcome is the last of these that applies. */
 export const OUTCOMES = ['right', 'waited', 'failed', 'wrong'] as const;
 
-export type ScheduleOutcome = (typeof OUTCOMES)[number];
+export type OrderOutcome = (typeof OUTCOMES)[number];
 
 export interface EndedRun {
   readonly player: SchedulePlayer;
-  readonly verdict: Verdict;
-  readonly outcome: ScheduleOutcome;
+  readonly verdict: SerialVerdict;
+  readonly outcome: OrderOutcome;
 }
 
 export async function playToEnd(plan: RunPlan): Promise<EndedRun> {
@@ -28,7 +32,7 @@ export async function playToEnd(plan: RunPlan): Promise<EndedRun> {
 export function judgeRun(player: SchedulePlayer): EndedRun {
   const { world } = player.lab;
   const units = unitsOf(world).filter(({ isSetup }) => !isSetup);
-  const verdict = must(verdictOn(world, units), 'a verdict on transactions that have ended');
+  const verdict = must(judgeUnits(world, units), 'a verdict on transactions that have ended');
   const { results } = player;
   const applies = {
     right: true,

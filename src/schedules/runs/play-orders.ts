@@ -2,15 +2,15 @@
 
 import { must } from '../../base/assert.ts';
 import type { Pair } from '../../projections/state/txn-log.ts';
-import { accountOf } from '../../projections/topics/attempts/attempts.ts';
+import { txnHistoryOf } from '../../projections/topics/attempts/attempts.ts';
 import { indexesOf } from '../notation/orders.ts';
 import { txnsOf } from '../notation/schedule.ts';
-import { brokenChecks, endValues, judgeRun, type ScheduleOutcome } from './outcome.ts';
+import { brokenChecks, endValues, judgeRun, type OrderOutcome } from './outcome.ts';
 import type { RunPlan } from './prepared-cluster.ts';
 import { SchedulePlayer } from './schedule-player.ts';
 
 export interface OrderResult {
-  readonly outcome: ScheduleOutcome;
+  readonly outcome: OrderOutcome;
   /** The ids of the safety checks that failed. */
   readonly broken: readonly string[];
   /** The numbers of the transactions that waited for a lock, and of those that failed. */
@@ -48,13 +48,13 @@ export async function playOrders(job: {
  */
 async function playFrom(player: SchedulePlayer, orders: readonly Order[]): Promise<void> {
   const nexts = orders.map(({ indexes }) => player.nextOf(indexes));
-  const ways = [...new Set(nexts)];
-  for (const index of ways) {
-    const own = index === ways.at(-1) ? player : await player.fork();
+  const branches = [...new Set(nexts)];
+  for (const index of branches) {
+    const own = index === branches.at(-1) ? player : await player.fork();
     const group = orders.filter((_, place) => nexts[place] === index);
     if (await own.playNext({ index })) await playFrom(own, group);
     else {
-      const result = resultOf(own);
+      const result = orderResultOf(own);
       for (const order of group) order.result = result;
     }
   }
@@ -64,8 +64,8 @@ function txnsThat({ plan, results }: SchedulePlayer, flag: 'hasWaited' | 'hasFai
   return txnsOf({ steps: plan.schedule.steps.filter((_, index) => results[index]?.[flag]) });
 }
 
-export function resultOf(player: SchedulePlayer): OrderResult {
-  const steps = accountOf(player.lab.world).attempts.flatMap((attempt) => attempt.steps);
+export function orderResultOf(player: SchedulePlayer): OrderResult {
+  const steps = txnHistoryOf(player.lab.world).attempts.flatMap((attempt) => attempt.steps);
   return {
     outcome: judgeRun(player).outcome,
     broken: brokenChecks(player),

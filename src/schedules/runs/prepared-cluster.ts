@@ -3,13 +3,13 @@
 
 import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
-import { forkPoint } from '../../lab/fork.ts';
-import { startInMemory } from '../../lab/in-memory.ts';
-import type { Lab } from '../../lab/lab.ts';
-import { settleInTurn } from '../../lab/settle.ts';
+import { forkPoint } from '../../lab/in-memory/fork.ts';
+import { startInMemory } from '../../lab/in-memory/in-memory.ts';
+import type { ClusterLab } from '../../lab/lab.ts';
+import { settleInTurn } from '../../lab/core/settle.ts';
 import { SETUP_TXN } from '../../projections/state/samples.ts';
 import type { Pair } from '../../projections/state/txn-log.ts';
-import { leaderOfKey, regionOfKey } from '../../projections/topics/transactions/key-home.ts';
+import { leaderOfKey, regionOfKey } from '../../projections/topics/transactions/key-lookup.ts';
 import { ALL_CLIENTS } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
@@ -34,7 +34,7 @@ export interface RunPlan {
 }
 
 export interface JudgedCluster {
-  readonly lab: Lab;
+  readonly lab: ClusterLab;
   readonly monitor: InvariantMonitor;
   readonly disks: MemoryHosts;
 }
@@ -88,7 +88,7 @@ async function prepare(
   const puts = start.flatMap(([key, value]): ClientRequest[] =>
     value === null ? [] : [{ type: 'txn-put', key, value }],
   );
-  await ask(lab, 'c1', [
+  await sendRequests(lab, 'c1', [
     { type: 'begin', name: SETUP_TXN },
     ...puts,
     { type: 'commit', name: null },
@@ -97,8 +97,8 @@ async function prepare(
   const at = lab.world.pd.timestamp;
   if (keys.length > 0)
     for (const client of ALL_CLIENTS.slice(0, clients))
-      await ask(lab, client, [{ type: 'read', keys, at }]);
-  if (without !== undefined) await give(lab, { type: 'mutate', rule: without, on: true });
+      await sendRequests(lab, client, [{ type: 'read', keys, at }]);
+  if (without !== undefined) await issue(lab, { type: 'mutate', rule: without, on: true });
   // Let the followers apply the setup, so that copies do not have to include unsynced writes.
   await lab.pass(AT_REST);
   return copierOf({ lab, monitor, disks: hosts });
@@ -119,18 +119,22 @@ export async function copierOf(original: JudgedCluster): Promise<() => Promise<J
   };
 }
 
-async function give(lab: Lab, command: Command): Promise<void> {
+async function issue(lab: ClusterLab, command: Command): Promise<void> {
   const answer = await lab.giveInTurn(command, { mark: { role: 'setup' } });
   assert(answer.ok, 'a healthy cluster takes its setup');
 }
 
-async function ask(lab: Lab, client: NodeId, requests: readonly ClientRequest[]): Promise<void> {
-  for (const request of requests) await give(lab, { type: 'request', client, request });
+async function sendRequests(
+  lab: ClusterLab,
+  client: NodeId,
+  requests: readonly ClientRequest[],
+): Promise<void> {
+  for (const request of requests) await issue(lab, { type: 'request', client, request });
   assert(await settleInTurn(lab), 'a healthy cluster answers');
 }
 
 /** Spreads the keys' leaders over S1, S2 and S3, so that a crash affects as few keys as possible. */
-async function spread(lab: Lab, keys: readonly Bytes[]): Promise<void> {
+async function spread(lab: ClusterLab, keys: readonly Bytes[]): Promise<void> {
   const { world } = lab;
   const all = keys.length > 0 ? keys : [''];
   const isLed = (key: Bytes): boolean => {
@@ -142,18 +146,19 @@ async function spread(lab: Lab, keys: readonly Bytes[]): Promise<void> {
       await settleInTurn(lab, undefined, () => isDone() && all.every(isLed)),
       'a healthy cluster elects its leaders',
     );
-  const tellLeader = (key: Bytes, request: AdminRequest): Promise<void> => {
+  const sendToLeader = (key: Bytes, request: AdminRequest): Promise<void> => {
     const node = must(leaderOfKey(world, key), 'a leader');
-    return give(lab, { type: 'admin', node, region: regionOfKey(world, key) ?? 0, request });
+    return issue(lab, { type: 'admin', node, region: regionOfKey(world, key) ?? 0, request });
   };
   await until(() => true);
   const borders = keys.slice(1).map((key) => encodeKey(key));
-  if (borders.length > 0) await tellLeader('', { type: 'split', policy: 'usekey', keys: borders });
+  if (borders.length > 0)
+    await sendToLeader('', { type: 'split', policy: 'usekey', keys: borders });
   await until(() => new Set(keys.map((key) => regionOfKey(world, key))).size === keys.length);
   for (const [place, key] of keys.entries()) {
     const to = (place % STORES) + 1;
     const isThere = (): boolean => leaderOfKey(world, key) === storeNode(to);
-    if (!isThere()) await tellLeader(key, { type: 'transfer-leader', to });
+    if (!isThere()) await sendToLeader(key, { type: 'transfer-leader', to });
     await until(isThere);
   }
 }

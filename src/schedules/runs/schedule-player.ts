@@ -4,22 +4,22 @@
 import { assert, must } from '../../base/assert.ts';
 import { isInRange, type Bytes } from '../../base/bytes.ts';
 import { isTrue } from '../../base/expression-interpreter.ts';
-import type { Lab } from '../../lab/lab.ts';
-import { runStep, STEP_WITHIN } from '../../lab/run-step.ts';
-import { settleInTurn } from '../../lab/settle.ts';
+import type { ClusterLab } from '../../lab/lab.ts';
+import { runStep, STEP_WITHIN } from '../../lab/try/run-step.ts';
+import { settleInTurn } from '../../lab/core/settle.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import { isInTransaction } from '../../projections/explanations/actions/obstacles.ts';
-import { CHANGE } from '../../projections/explanations/actions/offer.ts';
+import { RELATIVE_VALUE } from '../../projections/explanations/actions/offer.ts';
 import {
   beginCommands,
   stepCommands,
-  type PlainStep,
+  type ResolvedStep,
   type StepOwner,
 } from '../../projections/explanations/actions/step-commands.ts';
 import { isBalance } from '../../projections/state/mvcc.ts';
 import type { Pair } from '../../projections/state/txn-log.ts';
 import { valuesIn } from '../../projections/topics/attempts/steps.ts';
-import { operation } from '../../projections/topics/cluster/questions.ts';
+import { operation } from '../../projections/topics/cluster/selectors.ts';
 import type { Command } from '../../sim/command.ts';
 import type { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { Mark } from '../../sim/mark.ts';
@@ -38,7 +38,7 @@ import {
   computeValue,
   COUNT,
   evaluateOver,
-  ownValues,
+  defaultWriteValues,
   valueOfLiteral,
   withValues,
   type ReadValues,
@@ -52,7 +52,7 @@ import {
 } from './prepared-cluster.ts';
 
 /** The result of one step. */
-export interface StepResult {
+export interface StepOutcome {
   /** The journal's length when the step's turn came. */
   readonly n: number;
   readonly ops: number[];
@@ -77,10 +77,10 @@ interface Program extends StepOwner {
 
 export class SchedulePlayer {
   readonly plan: RunPlan;
-  readonly lab: Lab;
+  readonly lab: ClusterLab;
   readonly monitor: InvariantMonitor;
   /** The results by step index, undefined until a step's turn comes. */
-  readonly results: (StepResult | undefined)[];
+  readonly results: (StepOutcome | undefined)[];
   readonly #cluster: JudgedCluster;
   readonly #programs: readonly Program[];
   readonly #ownValues: ReadonlyMap<number, Bytes>;
@@ -89,7 +89,7 @@ export class SchedulePlayer {
     plan: RunPlan,
     cluster: JudgedCluster,
     programs: readonly Program[],
-    results: (StepResult | undefined)[],
+    results: (StepOutcome | undefined)[],
   ) {
     this.plan = plan;
     this.lab = cluster.lab;
@@ -97,7 +97,7 @@ export class SchedulePlayer {
     this.results = results;
     this.#cluster = cluster;
     this.#programs = programs;
-    this.#ownValues = ownValues(plan.schedule);
+    this.#ownValues = defaultWriteValues(plan.schedule);
   }
 
   static async start(plan: RunPlan): Promise<SchedulePlayer> {
@@ -143,10 +143,10 @@ export class SchedulePlayer {
   /** Returns the first of these indexes whose step can run now, or −1 if there is none or a rollback must come first. */
   nextOf(indexes: readonly number[]): number {
     if (this.#programs.some(({ state }) => state === 'failing')) return -1;
-    const canBeGiven = (index: number): boolean =>
+    const canRun = (index: number): boolean =>
       this.results[index] === undefined &&
       this.#programOf(must(this.plan.schedule.steps[index], 'a step')).open === null;
-    return indexes.find(canBeGiven) ?? -1;
+    return indexes.find(canRun) ?? -1;
   }
 
   async playAll(): Promise<void> {
@@ -174,7 +174,7 @@ export class SchedulePlayer {
     const isLate = this.results.some(
       (other, place) => place > index && other !== undefined && other.skipped !== 'failure',
     );
-    const result: StepResult = { n: this.lab.world.records, ops: [], isLate };
+    const result: StepOutcome = { n: this.lab.world.records, ops: [], isLate };
     const { plain, ...decided } = isChange(step)
       ? decideChange(step, program.read, this.#ownValues.get(index))
       : { plain: plainStep(step, stepwise) };
@@ -191,8 +191,8 @@ export class SchedulePlayer {
   /** Issues a step's requests and adds their operations to `ops`. */
   async run(
     program: StepOwner,
-    step: PlainStep,
-    { ops, expression }: Pick<StepResult, 'ops' | 'expression'> = { ops: [] },
+    step: ResolvedStep,
+    { ops, expression }: Pick<StepOutcome, 'ops' | 'expression'> = { ops: [] },
     within: Micros = STEP_WITHIN,
   ): Promise<void> {
     const { lab } = this;
@@ -233,17 +233,22 @@ export class SchedulePlayer {
       const result = this.results[program.open ?? -1];
       const step = this.plan.schedule.steps[program.open ?? -1];
       if (result === undefined || step === undefined) continue;
-      const asked = result.ops.map((op) => must(operation(this.lab.world, op), 'an operation'));
-      if (asked.some(({ outcome }) => outcome === null)) {
+      const operations = result.ops.map((op) =>
+        must(operation(this.lab.world, op), 'an operation'),
+      );
+      if (operations.some(({ outcome }) => outcome === null)) {
         result.hasWaited = true;
         continue;
       }
       program.open = null;
-      if (result.skipped === 'no-value' || asked.some(({ outcome }) => outcome?.status !== 'ok')) {
+      if (
+        result.skipped === 'no-value' ||
+        operations.some(({ outcome }) => outcome?.status !== 'ok')
+      ) {
         result.hasFailed = true;
         program.state = 'failing';
       } else if (!isChange(step) && !isEnding(step) && step.does !== 'begin') {
-        const answers = asked.map(({ request, outcome }) =>
+        const answers = operations.map(({ request, outcome }) =>
           outcome?.status === 'ok' ? valuesIn(request, outcome.result) : null,
         );
         result.values = answers.findLast((values) => values !== null) ?? [];
@@ -262,15 +267,20 @@ export class SchedulePlayer {
 }
 
 /** `plain` is null if the step sends no request of its own. */
-type Decided = Pick<StepResult, 'skipped' | 'expression'> & { readonly plain: PlainStep | null };
+type StepPlan = Pick<StepOutcome, 'skipped' | 'expression'> & {
+  readonly plain: ResolvedStep | null;
+};
 
-function plainStep(step: Exclude<ScheduleStep, ChangeStep>, stepwise: boolean): PlainStep | null {
+function plainStep(
+  step: Exclude<ScheduleStep, ChangeStep>,
+  stepwise: boolean,
+): ResolvedStep | null {
   if ('key' in step || step.does === 'scan') return step;
   if (step.does === 'begin') return null;
   return step.does === 'commit' ? { does: 'commit', stepwise } : { does: 'rollback' };
 }
 
-function decideChange(step: ChangeStep, read: ReadValues, ownValue: Bytes = ''): Decided {
+function decideChange(step: ChangeStep, read: ReadValues, ownValue: Bytes = ''): StepPlan {
   const { does, key, value, condition } = step;
   if (condition !== undefined) {
     const holds = evaluateOver(condition, read);
@@ -288,6 +298,6 @@ function decideChange(step: ChangeStep, read: ReadValues, ownValue: Bytes = ''):
   // The Transactions tab notes an addition to a key's own value as `+10`, and can take such a step over.
   const tight = value.replaceAll(' ', '');
   const change = tight.startsWith(printKey(key)) ? tight.slice(printKey(key).length) : '';
-  const isAddition = CHANGE.test(change) && isBalance(read.get(key) ?? null);
+  const isAddition = RELATIVE_VALUE.test(change) && isBalance(read.get(key) ?? null);
   return { plain: { does, key, value: computed }, expression: isAddition ? change : expression };
 }

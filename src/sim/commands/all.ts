@@ -2,22 +2,22 @@
 
 import type { NodeId } from '../../tikv/ids.ts';
 import type { Command } from '../command.ts';
-import { clients } from './clients.ts';
+import { clientCommands } from './clients.ts';
 import type { CommandFault } from './fault.ts';
-import { network } from './network.ts';
+import { networkCommands } from './network.ts';
 import { nodes } from './nodes.ts';
-import { pd } from './pd.ts';
-import { raft } from './raft.ts';
-import { settings } from './settings.ts';
+import { pdCommands } from './pd.ts';
+import { raftCommands } from './raft.ts';
+import { settingsCommands } from './settings.ts';
 import type { CommandHandler, CommandTable } from './table.ts';
 
 const COMMANDS: CommandTable<Command> = {
   ...nodes,
-  ...network,
-  ...raft,
-  ...pd,
-  ...clients,
-  ...settings,
+  ...networkCommands,
+  ...raftCommands,
+  ...pdCommands,
+  ...clientCommands,
+  ...settingsCommands,
 };
 
 /** Each handler matches its own command type, but TypeScript cannot infer that through the lookup. */

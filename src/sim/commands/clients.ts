@@ -4,9 +4,9 @@ import { RATE_MAX, type Load } from '../../tikv/client/load.ts';
 import type { OutsideRequest } from '../../tikv/client/outside.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import { parseNodeId, storeNode, type NodeId } from '../../tikv/ids.ts';
-import { tellNode } from '../ask-node.ts';
-import type { Refusal } from './refusal.ts';
-import { actorProblem } from './refusing.ts';
+import { commandNode } from '../ask-node.ts';
+import type { CommandRefusal } from './refusal.ts';
+import { actorProblem } from './validation.ts';
 import type { CommandTable } from './table.ts';
 
 export type ClientsCommand =
@@ -20,13 +20,13 @@ export type ClientsCommand =
   | { readonly type: 'load'; readonly client: NodeId; readonly load: Load }
   | { readonly type: 'load-stop'; readonly client: NodeId };
 
-function contradictionIn(request: ClientRequest): Refusal | null {
+function contradictionIn(request: ClientRequest): CommandRefusal | null {
   if (request.type === 'move' && request.from === request.to) return { kind: 'same-account' };
   if (request.type !== 'begin' || request.readCommitted !== true) return null;
   return request.pessimistic && request.at === undefined ? null : { kind: 'bad-read-committed' };
 }
 
-export const clients: CommandTable<ClientsCommand> = {
+export const clientCommands: CommandTable<ClientsCommand> = {
   request: {
     nodes: ({ client, request }) =>
       request.type === 'read' && request.read?.type === 'stale' && request.read.store !== null
@@ -39,7 +39,7 @@ export const clients: CommandTable<ClientsCommand> = {
     async carryOut(sim, command) {
       const { client: node, request } = command;
       const op = sim.ops + 1;
-      await tellNode(sim, command, { node, op, input: { type: 'request', op, request } });
+      await commandNode(sim, command, { node, op, input: { type: 'request', op, request } });
       sim.ops = op;
       return op;
     },
@@ -51,7 +51,7 @@ export const clients: CommandTable<ClientsCommand> = {
     refusal: ({ client }, world) => actorProblem(client, world, 'client', 'continue-commit'),
     async carryOut(sim, command) {
       const { type, client: node, toEnd } = command;
-      await tellNode(sim, command, { node, input: { type, toEnd } });
+      await commandNode(sim, command, { node, input: { type, toEnd } });
       return null;
     },
   },
@@ -70,7 +70,7 @@ export const clients: CommandTable<ClientsCommand> = {
       // The request gets an operation number so that events can identify it, but it has no outcome to wait for.
       const op = sim.ops + 1;
       const request = { to, rpc, message };
-      await tellNode(sim, command, { node, input: { type: 'outside', op, request } });
+      await commandNode(sim, command, { node, input: { type: 'outside', op, request } });
       sim.ops = op;
       return null;
     },
@@ -89,7 +89,7 @@ export const clients: CommandTable<ClientsCommand> = {
     },
     async carryOut(sim, command) {
       const { client: node, load } = command;
-      await tellNode(sim, command, { node, input: { type: 'load', load } });
+      await commandNode(sim, command, { node, input: { type: 'load', load } });
       return null;
     },
   },
@@ -99,7 +99,7 @@ export const clients: CommandTable<ClientsCommand> = {
     fault: null,
     refusal: ({ client }, world) => actorProblem(client, world, 'client', 'stop-load'),
     async carryOut(sim, command) {
-      await tellNode(sim, command, { node: command.client, input: { type: 'load-stop' } });
+      await commandNode(sim, command, { node: command.client, input: { type: 'load-stop' } });
       return null;
     },
   },

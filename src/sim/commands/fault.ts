@@ -2,7 +2,7 @@
 // commands with the same effect, such as `isolate s3` and the equal partition, are the same fault everywhere.
 
 import type { NodeId } from '../../tikv/ids.ts';
-import type { Timing } from '../geography.ts';
+import type { LinkTiming } from '../geography.ts';
 
 export type FaultKind =
   /** A node loses or regains its power. */
@@ -39,7 +39,7 @@ export interface CommandFault {
   readonly nodes: readonly NodeId[];
   readonly links: readonly LinkPattern[];
   /** Present if it sets only its links' timing. That is a repair if the timing is normal, which only the cluster knows. */
-  readonly timing?: Timing;
+  readonly timing?: LinkTiming;
 }
 
 type Does = CommandFault['does'];

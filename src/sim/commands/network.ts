@@ -10,22 +10,28 @@ import {
   duplicateMessage,
   holdKind,
   holdMessage,
-  release,
+  releaseMessages,
   releaseKind,
   takeFromLink,
-} from '../messages-under-way.ts';
-import { isHeldBy, LATENCY_MIN, sameHold, type Hold, type LinkProperties } from '../network.ts';
+} from '../in-flight-messages.ts';
+import {
+  isHeldBy,
+  LATENCY_MIN,
+  sameHold,
+  type HoldFilter,
+  type LinkProperties,
+} from '../network.ts';
 import type { RecordId } from '../record-id.ts';
 import type { Simulation } from '../simulation.ts';
-import type { Refusal } from './refusal.ts';
-import type { Refusing } from './refusing.ts';
-import { never, told, type CommandTable } from './table.ts';
+import type { CommandRefusal } from './refusal.ts';
+import type { ValidationContext } from './validation.ts';
+import { neverRefused, journaled, type CommandTable } from './table.ts';
 import {
-  type Timing,
+  type LinkTiming,
   DISTANCES_MAX,
   sameTiming,
   withDistance,
-  type Distance,
+  type ZoneDistance,
 } from '../geography.ts';
 import { bothWays, onLinks, type CommandFault, type LinkPattern } from './fault.ts';
 
@@ -49,7 +55,7 @@ export type NetworkCommand =
       readonly jitter: Micros;
     }
   /** Sets the usual timing of all links between two zones, also for nodes that come later. */
-  | ({ readonly type: 'distance' } & Distance)
+  | ({ readonly type: 'distance' } & ZoneDistance)
   /** The same latency on every link of a node. */
   | { readonly type: 'lag'; readonly node: NodeId; readonly latency: Micros }
   /** The probability that a message on the link is lost, in parts per million, for both directions. */
@@ -83,19 +89,19 @@ export type NetworkCommand =
       readonly to: NodeId | null;
     }
   /** Drops every message of a kind that is in flight or held now. Later ones are not affected. */
-  | ({ readonly type: 'drop-kind' } & Hold)
+  | ({ readonly type: 'drop-kind' } & HoldFilter)
   /** Lets one message go on, or (null) all of them and holds no more. */
   | { readonly type: 'release'; readonly message: RecordId | null };
 
 type Of<Type extends NetworkCommand['type']> = Extract<NetworkCommand, { readonly type: Type }>;
 
-export const network: CommandTable<NetworkCommand> = {
+export const networkCommands: CommandTable<NetworkCommand> = {
   partition: {
     nodes: ({ groups }) => groups.flat(),
     lasts: true,
     fault: (command) => onLinks('break', 'cut', ...linksBetween(command)),
     refusal: ({ groups }) => partitionProblem(groups),
-    carryOut: told((sim, command, { cause }) => {
+    carryOut: journaled((sim, command, { cause }) => {
       for (const link of linksBetween(command)) cut(sim, { ...link, cause });
     }),
   },
@@ -103,8 +109,8 @@ export const network: CommandTable<NetworkCommand> = {
     nodes: ({ node }) => [node],
     lasts: true,
     fault: ({ node }) => onLinks('break', 'cut', ...bothWays(node, null)),
-    refusal: never,
-    carryOut: told((sim, { node }, { cause }) => {
+    refusal: neverRefused,
+    carryOut: journaled((sim, { node }, { cause }) => {
       for (const other of sim.nodes.keys()) {
         if (other === node) continue;
         cut(sim, { from: node, to: other, cause });
@@ -116,12 +122,12 @@ export const network: CommandTable<NetworkCommand> = {
     nodes: ({ node }) => (node === null ? [] : [node]),
     lasts: true,
     fault: ({ node }) => onLinks('repair', 'cut', ...bothWays(node, null)),
-    refusal: never,
-    carryOut: told((sim, { node }, { cause }) => {
+    refusal: neverRefused,
+    carryOut: journaled((sim, { node }, { cause }) => {
       for (const from of sim.nodes.keys())
         for (const to of sim.nodes.keys())
           if (from !== to && (node === null || from === node || to === node))
-            mend(sim, { from, to, cause });
+            repairLink(sim, { from, to, cause });
     }),
   },
   latency: {
@@ -129,7 +135,7 @@ export const network: CommandTable<NetworkCommand> = {
     lasts: true,
     fault: ({ a, b, latency, jitter }) => slowing(bothWays(a, b), { latency, jitter }),
     refusal: ({ a, b, latency, jitter }) => linkProblem(a, b) ?? latencyProblem(latency, jitter),
-    carryOut: told((sim, { a, b, latency, jitter }, { cause }) =>
+    carryOut: journaled((sim, { a, b, latency, jitter }, { cause }) =>
       setBothWays(sim, { a, b, cause }, { latency, jitter }),
     ),
   },
@@ -141,7 +147,7 @@ export const network: CommandTable<NetworkCommand> = {
       withDistance(geography, distance).distances.length > DISTANCES_MAX
         ? { kind: 'too-many-distances', most: DISTANCES_MAX }
         : distance.timing && latencyProblem(distance.timing.latency, distance.timing.jitter),
-    carryOut: told((sim, distance) => {
+    carryOut: journaled((sim, distance) => {
       sim.network.geography = withDistance(sim.network.geography, distance);
     }),
   },
@@ -150,7 +156,7 @@ export const network: CommandTable<NetworkCommand> = {
     lasts: true,
     fault: ({ node, latency }) => slowing(bothWays(node, null), { latency, jitter: 0 }),
     refusal: ({ latency }) => latencyProblem(latency, 0),
-    carryOut: told((sim, { node: a, latency }, { cause }) => {
+    carryOut: journaled((sim, { node: a, latency }, { cause }) => {
       for (const b of sim.nodes.keys())
         if (b !== a) setBothWays(sim, { a, b, cause }, { latency, jitter: 0 });
     }),
@@ -161,7 +167,7 @@ export const network: CommandTable<NetworkCommand> = {
     fault: ({ a, b, perMillion }) =>
       onLinks(perMillion === 0 ? 'repair' : 'break', 'loss', ...bothWays(a, b)),
     refusal: ({ a, b, perMillion }) => linkProblem(a, b) ?? shareProblem(perMillion),
-    carryOut: told((sim, { a, b, perMillion }, { cause }) =>
+    carryOut: journaled((sim, { a, b, perMillion }, { cause }) =>
       setBothWays(sim, { a, b, cause }, { lossPerMillion: perMillion }),
     ),
   },
@@ -170,14 +176,14 @@ export const network: CommandTable<NetworkCommand> = {
     lasts: true,
     fault: ({ from, to }) => onLinks('break', 'cut', { from, to }),
     refusal: ({ from, to }) => linkProblem(from, to),
-    carryOut: told((sim, { from, to }, { cause }) => cut(sim, { from, to, cause })),
+    carryOut: journaled((sim, { from, to }, { cause }) => cut(sim, { from, to, cause })),
   },
   mend: {
     nodes: ({ from, to }) => [from, to],
     lasts: true,
     fault: ({ from, to }) => onLinks('repair', 'cut', { from, to }),
     refusal: ({ from, to }) => linkProblem(from, to),
-    carryOut: told((sim, { from, to }, { cause }) => mend(sim, { from, to, cause })),
+    carryOut: journaled((sim, { from, to }, { cause }) => repairLink(sim, { from, to, cause })),
   },
   link: {
     nodes: ({ from, to }) => [from, to],
@@ -193,7 +199,7 @@ export const network: CommandTable<NetworkCommand> = {
       shareProblem(link.lossPerMillion) ??
       shareProblem(link.duplicatePerMillion) ??
       shareProblem(link.reorderPerMillion),
-    carryOut: told((sim, { type: _link, from, to, ...properties }, { cause }) =>
+    carryOut: journaled((sim, { type: _link, from, to, ...properties }, { cause }) =>
       setLink(sim, { from, to, cause }, properties),
     ),
   },
@@ -202,14 +208,14 @@ export const network: CommandTable<NetworkCommand> = {
     lasts: false,
     fault: () => onLinks('break', 'message'),
     refusal: ({ message }, world) => messageProblem(message, world),
-    carryOut: told((sim, { message }) => dropMessage(sim, message)),
+    carryOut: journaled((sim, { message }) => dropMessage(sim, message)),
   },
   'drop-kind': {
     nodes: endsOf,
     lasts: false,
     fault: ({ from, to }) => onLinks('break', 'message', { from, to }),
-    refusal: never,
-    carryOut: told((sim, rule) => {
+    refusal: neverRefused,
+    carryOut: journaled((sim, rule) => {
       const held = sim.network.held.map(({ flight }) => flight);
       for (const flight of [...held, ...sim.network.inFlight()])
         if (!flight.word && isHeldBy(rule, flight)) dropMessage(sim, flight.sent);
@@ -222,7 +228,7 @@ export const network: CommandTable<NetworkCommand> = {
     refusal: ({ message }, world) =>
       messageProblem(message, world) ??
       (world.message(message)?.raft === true ? null : { kind: 'not-a-raft-message' }),
-    carryOut: told((sim, { message }, { cause }) => duplicateMessage(sim, message, cause)),
+    carryOut: journaled((sim, { message }, { cause }) => duplicateMessage(sim, message, cause)),
   },
   delay: {
     nodes: () => [],
@@ -232,28 +238,30 @@ export const network: CommandTable<NetworkCommand> = {
       Number.isSafeInteger(by) && by > 0 && by <= 60_000_000
         ? messageProblem(message, world)
         : { kind: 'bad-message-delay' },
-    carryOut: told((sim, { message, by }, { cause }) => delayMessage(sim, message, { by, cause })),
+    carryOut: journaled((sim, { message, by }, { cause }) =>
+      delayMessage(sim, message, { by, cause }),
+    ),
   },
   deliver: {
     nodes: () => [],
     lasts: false,
     fault: () => onLinks('steer', 'hold'),
     refusal: ({ message }, world) => messageProblem(message, world),
-    carryOut: told((sim, { message }, { cause }) => deliverNow(sim, message, cause)),
+    carryOut: journaled((sim, { message }, { cause }) => deliverNow(sim, message, cause)),
   },
   hold: {
     nodes: () => [],
     lasts: false,
     fault: () => onLinks('break', 'hold'),
     refusal: ({ message }, world) => messageProblem(message, world),
-    carryOut: told((sim, { message }, { cause }) => holdMessage(sim, message, cause)),
+    carryOut: journaled((sim, { message }, { cause }) => holdMessage(sim, message, cause)),
   },
   'hold-kind': {
     nodes: endsOf,
     lasts: false,
     fault: ({ from, to }) => onLinks('break', 'hold', { from, to }),
-    refusal: never,
-    carryOut: told((sim, { type: _hold, ...rule }, { cause }) => holdKind(sim, rule, cause)),
+    refusal: neverRefused,
+    carryOut: journaled((sim, { type: _hold, ...rule }, { cause }) => holdKind(sim, rule, cause)),
   },
   'release-kind': {
     nodes: endsOf,
@@ -265,7 +273,9 @@ export const network: CommandTable<NetworkCommand> = {
         ? null
         : { kind: 'no-such-hold' };
     },
-    carryOut: told((sim, { type: _release, ...rule }, { cause }) => releaseKind(sim, rule, cause)),
+    carryOut: journaled((sim, { type: _release, ...rule }, { cause }) =>
+      releaseKind(sim, rule, cause),
+    ),
   },
   release: {
     nodes: () => [],
@@ -276,22 +286,22 @@ export const network: CommandTable<NetworkCommand> = {
       if (message === null) return world.anyHeld ? null : { kind: 'nothing-held' };
       return world.message(message)?.held === true ? null : { kind: 'not-held', message };
     },
-    carryOut: told((sim, { message }, { cause }) => release(sim, message, cause)),
+    carryOut: journaled((sim, { message }, { cause }) => releaseMessages(sim, message, cause)),
   },
 };
 
-const slowing = (links: LinkPattern[], timing: Timing): CommandFault => ({
+const slowing = (links: LinkPattern[], timing: LinkTiming): CommandFault => ({
   ...onLinks('break', 'latency', ...links),
   timing,
 });
 
-function endsOf({ from, to }: Hold): NodeId[] {
+function endsOf({ from, to }: HoldFilter): NodeId[] {
   return [from, to].filter((node) => node !== null);
 }
 
 // ---- Validation ----
 
-function partitionProblem(groups: Of<'partition'>['groups']): Refusal | null {
+function partitionProblem(groups: Of<'partition'>['groups']): CommandRefusal | null {
   if (groups.length < 2 || groups.some((group) => group.length === 0))
     return { kind: 'too-few-sides' };
   const all = groups.flat();
@@ -299,22 +309,22 @@ function partitionProblem(groups: Of<'partition'>['groups']): Refusal | null {
   return twice === undefined ? null : { kind: 'on-two-sides', node: twice };
 }
 
-const linkProblem = (a: NodeId, b: NodeId): Refusal | null =>
+const linkProblem = (a: NodeId, b: NodeId): CommandRefusal | null =>
   a === b ? { kind: 'link-to-itself', node: a } : null;
 
-export function latencyProblem(latency: number, jitter: number): Refusal | null {
+export function latencyProblem(latency: number, jitter: number): CommandRefusal | null {
   if (!Number.isSafeInteger(latency) || !Number.isSafeInteger(jitter) || jitter < 0)
     return { kind: 'bad-latency' };
   if (latency > 60_000_000) return { kind: 'latency-too-high' };
   return latency - jitter < LATENCY_MIN ? { kind: 'latency-too-low' } : null;
 }
 
-const shareProblem = (perMillion: number): Refusal | null =>
+const shareProblem = (perMillion: number): CommandRefusal | null =>
   Number.isSafeInteger(perMillion) && perMillion >= 0 && perMillion <= 1_000_000
     ? null
     : { kind: 'bad-share' };
 
-const messageProblem = (id: RecordId, world: Refusing): Refusal | null =>
+const messageProblem = (id: RecordId, world: ValidationContext): CommandRefusal | null =>
   world.message(id) === null ? { kind: 'not-in-flight', message: id } : null;
 
 // ---- Execution ----
@@ -344,7 +354,7 @@ function cut(sim: Simulation, { from, to, cause }: Wire): void {
     lose(sim, flight, { at: sim.now, reason: 'cut' });
 }
 
-function mend(sim: Simulation, { from, to, cause }: Wire): void {
+function repairLink(sim: Simulation, { from, to, cause }: Wire): void {
   const link = sim.network.link(from, to);
   if (!link.cut) return;
   link.cut = false;

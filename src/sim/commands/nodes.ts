@@ -11,13 +11,13 @@ import {
 } from '../../tikv/ids.ts';
 import type { NodeCommand } from '../../tikv/node/command.ts';
 import type { StoreLabel } from '../../tikv/pd/message.ts';
-import type { Usage } from '../../tikv/raftstore/message.ts';
-import { ask, commandKey, tellNode, tellNodes } from '../ask-node.ts';
+import type { DiskFullness } from '../../tikv/raftstore/message.ts';
+import { runOnNode, commandKey, commandNode, commandNodes } from '../ask-node.ts';
 import { PPM_MAX, setClock } from '../clock.ts';
 import { CLIENTS_MAX, STORE_NUMBER_MAX, STORES_AT_ONCE } from '../cluster-config.ts';
 import { usageOn, type DiskFault } from '../disk.ts';
 import type { RunRequest, RunResult } from '../host.ts';
-import type { InputKey } from '../key.ts';
+import type { InputKey } from '../input-key.ts';
 import { mergeResult } from '../record-step.ts';
 import {
   cutPower,
@@ -26,13 +26,13 @@ import {
   killNode,
   restartNode,
   runKept,
-  type Missed,
-  type Crash,
+  type MissedNodes,
+  type NodeCrash,
 } from '../node-lifecycle.ts';
 import type { Simulation, WorldNode } from '../simulation.ts';
-import type { Refusal } from './refusal.ts';
-import { actorProblem, type NodeStatuses } from './refusing.ts';
-import { never, told, type CommandTable } from './table.ts';
+import type { CommandRefusal } from './refusal.ts';
+import { actorProblem, type NodeStatuses } from './validation.ts';
+import { neverRefused, journaled, type CommandTable } from './table.ts';
 import { withLabels } from '../geography.ts';
 import { onNodes } from './fault.ts';
 
@@ -42,7 +42,7 @@ export type NodesCommand =
   /** The same to a client, at this step of its next commit. Null: it is spared. */
   | { readonly type: 'kill-at'; readonly node: NodeId; readonly step: CommitStep | null }
   /** From its disk. */
-  | { readonly type: 'restart'; readonly node: NodeId; readonly missed?: Missed }
+  | { readonly type: 'restart'; readonly node: NodeId; readonly missed?: MissedNodes }
   /** SIGSTOP: takes nothing in; arrivals wait; its clock runs on. */
   | { readonly type: 'pause'; readonly node: NodeId }
   | { readonly type: 'resume'; readonly node: NodeId }
@@ -56,22 +56,22 @@ export type NodesCommand =
       readonly type: 'join';
       readonly node: NodeId;
       readonly labels: readonly StoreLabel[];
-      readonly missed?: Missed;
+      readonly missed?: MissedNodes;
     }
   /** Says where a client or a member of PD is. Stores are labeled through PD. */
   | {
       readonly type: 'label';
       readonly node: NodeId;
       readonly labels: readonly StoreLabel[];
-      readonly missed?: Missed;
+      readonly missed?: MissedNodes;
     }
   /** The tab was closed or died: every node lost its power at this point; what it kept beyond is said per node. */
   | {
       readonly type: 'power-cut';
       readonly kept: readonly (readonly [NodeId, InputKey])[];
-      readonly missed?: Missed;
+      readonly missed?: MissedNodes;
     }
-  | Crash;
+  | NodeCrash;
 
 type Of<Type extends NodesCommand['type']> = Extract<NodesCommand, { readonly type: Type }>;
 
@@ -81,7 +81,7 @@ export const nodes: CommandTable<NodesCommand> = {
     lasts: true,
     fault: ({ node }) => onNodes('break', 'power', node),
     refusal: ({ node }, { statuses }) => downProblem(node, statuses, 'kill'),
-    carryOut: told((sim, { node }, { cause }) =>
+    carryOut: journaled((sim, { node }, { cause }) =>
       killNode(sim, sim.node(node), { why: 'command', cause }),
     ),
   },
@@ -95,7 +95,7 @@ export const nodes: CommandTable<NodesCommand> = {
         : { kind: 'no-commit-steps', node },
     async carryOut(sim, command) {
       const { node, step } = command;
-      await tellNode(sim, command, { node, input: { type: 'kill-at', step } });
+      await commandNode(sim, command, { node, input: { type: 'kill-at', step } });
       return null;
     },
   },
@@ -104,7 +104,7 @@ export const nodes: CommandTable<NodesCommand> = {
     lasts: true,
     fault: ({ node }) => onNodes('repair', 'power', node),
     refusal: ({ node }, { statuses }) => restartProblem(node, statuses),
-    carryOut: told((sim, { node }, { cause }) => restartNode(sim, sim.node(node), cause)),
+    carryOut: journaled((sim, { node }, { cause }) => restartNode(sim, sim.node(node), cause)),
   },
   pause: {
     nodes: ({ node }) => [node],
@@ -114,7 +114,7 @@ export const nodes: CommandTable<NodesCommand> = {
       statuses.get(node) === 'paused'
         ? { kind: 'already-paused', node }
         : downProblem(node, statuses, 'pause'),
-    carryOut: freeze,
+    carryOut: pauseOrResume,
   },
   resume: {
     nodes: ({ node }) => [node],
@@ -122,7 +122,7 @@ export const nodes: CommandTable<NodesCommand> = {
     fault: ({ node }) => onNodes('repair', 'pause', node),
     refusal: ({ node }, { statuses }) =>
       statuses.get(node) === 'paused' ? null : { kind: 'not-paused', node },
-    carryOut: freeze,
+    carryOut: pauseOrResume,
   },
   destroy: {
     nodes: ({ node }) => [node],
@@ -130,7 +130,7 @@ export const nodes: CommandTable<NodesCommand> = {
     fault: ({ node }) => onNodes('break', 'power', node),
     refusal: ({ node }, { statuses }) =>
       statuses.get(node) === 'destroyed' ? { kind: 'already-destroyed', node } : null,
-    carryOut: told((sim, { node }, { cause }) => destroyNode(sim, sim.node(node), cause)),
+    carryOut: journaled((sim, { node }, { cause }) => destroyNode(sim, sim.node(node), cause)),
   },
   join: {
     // The joining node does not exist yet.
@@ -139,7 +139,7 @@ export const nodes: CommandTable<NodesCommand> = {
     fault: null,
     refusal: (command, { statuses }) =>
       joinProblem(command, statuses) ?? labelsProblem(command.labels),
-    carryOut: told((sim, command, { cause }) => joinNode(sim, command, cause)),
+    carryOut: journaled((sim, command, { cause }) => joinNode(sim, command, cause)),
   },
   label: {
     nodes: ({ node }) => [node],
@@ -151,7 +151,11 @@ export const nodes: CommandTable<NodesCommand> = {
       const { node, labels } = command;
       sim.node(node).labels = labels;
       sim.network.geography = withLabels(sim.network.geography, node, labels);
-      await tellNodes(sim, command, isPdNode(node) ? [] : [[node, { type: 'set-labels', labels }]]);
+      await commandNodes(
+        sim,
+        command,
+        isPdNode(node) ? [] : [[node, { type: 'set-labels', labels }]],
+      );
       return null;
     },
   },
@@ -163,8 +167,8 @@ export const nodes: CommandTable<NodesCommand> = {
     async carryOut(sim, command) {
       const { node: id, fault } = command;
       const node = sim.node(id);
-      const result = await around(node, { type: 'disk', at: sim.now, fault });
-      const room = await tellRoom(sim, node, usageOn(fault));
+      const result = await notifyHost(node, { type: 'disk', at: sim.now, fault });
+      const room = await notifyDiskUsage(sim, node, usageOn(fault));
       const cause = sim.emit({ type: 'command/given', command, op: null }, null);
       node.diskFault = fault;
       sim.emit({ type: 'disk/fault-set', node: id, fault }, cause);
@@ -187,7 +191,7 @@ export const nodes: CommandTable<NodesCommand> = {
     async carryOut(sim, command) {
       const { node: id, offset, ppm } = command;
       const node = sim.node(id);
-      const result = await around(node, { type: 'skew', at: sim.now, offset, ppm });
+      const result = await notifyHost(node, { type: 'skew', at: sim.now, offset, ppm });
       const cause = sim.emit({ type: 'command/given', command, op: null }, null);
       setClock(node.clock, sim.now, { offset, ppm });
       sim.emit({ type: 'node/clock-set', node: id, offset, ppm }, cause);
@@ -199,8 +203,8 @@ export const nodes: CommandTable<NodesCommand> = {
     nodes: ({ kept }) => kept.map(([node]) => node),
     lasts: false,
     fault: () => onNodes('break', 'power-cut'),
-    refusal: never,
-    carryOut: told((sim, { kept }, { cause, options }) =>
+    refusal: neverRefused,
+    carryOut: journaled((sim, { kept }, { cause, options }) =>
       cutPower(sim, kept, { cause, swap: options.swap }),
     ),
   },
@@ -209,7 +213,7 @@ export const nodes: CommandTable<NodesCommand> = {
     lasts: true,
     fault: ({ node }) => onNodes('break', 'power', node),
     refusal: ({ node }, { statuses }) => downProblem(node, statuses, 'kill'),
-    carryOut: told(async (sim, { node: id, kept }, { cause }) => {
+    carryOut: journaled(async (sim, { node: id, kept }, { cause }) => {
       const node = sim.node(id);
       if (kept !== null) await runKept(sim, node, kept);
       await killNode(sim, node, { why: 'crash', cause });
@@ -219,7 +223,11 @@ export const nodes: CommandTable<NodesCommand> = {
 
 // ---- Validation ----
 
-function downProblem(node: NodeId, nodes: NodeStatuses, fault: 'kill' | 'pause'): Refusal | null {
+function downProblem(
+  node: NodeId,
+  nodes: NodeStatuses,
+  fault: 'kill' | 'pause',
+): CommandRefusal | null {
   const status = nodes.get(node);
   const isDestroyed = status === 'destroyed';
   return isDestroyed || status === 'down' ? { kind: 'no-power', node, isDestroyed, fault } : null;
@@ -232,7 +240,7 @@ const storesAmong = (nodes: NodeStatuses): NodeId[] =>
 export const nextStore = (stores: readonly NodeId[]): NodeId =>
   storeNode(Math.max(0, ...stores.map((id) => parseNodeId(id)?.number ?? 0)) + 1);
 
-function restartProblem(node: NodeId, nodes: NodeStatuses): Refusal | null {
+function restartProblem(node: NodeId, nodes: NodeStatuses): CommandRefusal | null {
   const status = nodes.get(node);
   if (status === 'down') return null;
   // No other node depends on a client's disk, so a client can restart with an empty one.
@@ -251,7 +259,7 @@ export function nextClient(nodes: readonly NodeId[]): NodeId | null {
   return clients < CLIENTS_MAX ? `c${clients + 1}` : null;
 }
 
-function joinProblem(command: Of<'join'>, nodes: NodeStatuses): Refusal | null {
+function joinProblem(command: Of<'join'>, nodes: NodeStatuses): CommandRefusal | null {
   const kind = parseNodeId(command.node)?.kind;
   if (kind === 'store') return storeJoinProblem(command, nodes);
   if (kind !== 'client') return { kind: 'cannot-join', node: command.node };
@@ -260,7 +268,7 @@ function joinProblem(command: Of<'join'>, nodes: NodeStatuses): Refusal | null {
   return command.node === next ? null : { kind: 'client-out-of-turn', next };
 }
 
-function storeJoinProblem({ node }: Of<'join'>, nodes: NodeStatuses): Refusal | null {
+function storeJoinProblem({ node }: Of<'join'>, nodes: NodeStatuses): CommandRefusal | null {
   const number = parseNodeId(node)?.number ?? 0;
   const stores = storesAmong(nodes);
   if (nodes.has(node)) return { kind: 'store-number-taken', node, next: nextStore(stores) };
@@ -270,13 +278,13 @@ function storeJoinProblem({ node }: Of<'join'>, nodes: NodeStatuses): Refusal | 
   return present >= STORES_AT_ONCE ? { kind: 'too-many-stores', most: STORES_AT_ONCE } : null;
 }
 
-function labelsProblem(labels: readonly StoreLabel[]): Refusal | null {
+function labelsProblem(labels: readonly StoreLabel[]): CommandRefusal | null {
   const keys = labels.map(({ key }) => key);
   const twice = keys.find((key, i) => keys.indexOf(key) !== i);
   return twice === undefined ? null : { kind: 'label-twice', label: twice };
 }
 
-function diskProblem({ node, fault }: Of<'disk'>, nodes: NodeStatuses): Refusal | null {
+function diskProblem({ node, fault }: Of<'disk'>, nodes: NodeStatuses): CommandRefusal | null {
   if (nodes.get(node) === 'destroyed') return { kind: 'no-disk', node };
   if (usageOn(fault) !== 'Normal' && parseNodeId(node)?.kind !== 'store')
     return { kind: 'no-user-data', node };
@@ -288,14 +296,14 @@ function diskProblem({ node, fault }: Of<'disk'>, nodes: NodeStatuses): Refusal 
 
 // ---- Execution ----
 
-async function freeze(sim: Simulation, command: Of<'pause' | 'resume'>): Promise<null> {
+async function pauseOrResume(sim: Simulation, command: Of<'pause' | 'resume'>): Promise<null> {
   const node = sim.node(command.node);
   const arrivals = node.waiting;
   const pauses = command.type === 'pause';
   const request: RunRequest = pauses
     ? { type: 'pause' }
     : { type: 'resume', key: commandKey(sim, node), arrivals };
-  const result = await ask(node, request);
+  const result = await runOnNode(node, request);
   const cause = sim.emit({ type: 'command/given', command, op: null }, null);
   node.status = pauses ? 'paused' : 'up';
   node.waiting = [];
@@ -305,16 +313,20 @@ async function freeze(sim: Simulation, command: Of<'pause' | 'resume'>): Promise
 }
 
 /** A node's environment changes between two windows, and its host is notified first. */
-const around = (node: WorldNode, request: RunRequest): Promise<RunResult | null> =>
-  node.host === null ? Promise.resolve(null) : ask(node, request);
+const notifyHost = (node: WorldNode, request: RunRequest): Promise<RunResult | null> =>
+  node.host === null ? Promise.resolve(null) : runOnNode(node, request);
 
 /** Notifies a store that its disk usage level has changed. Returns null if it has not. */
-async function tellRoom(sim: Simulation, node: WorldNode, usage: Usage): Promise<RunResult | null> {
+async function notifyDiskUsage(
+  sim: Simulation,
+  node: WorldNode,
+  usage: DiskFullness,
+): Promise<RunResult | null> {
   if (node.host === null || usage === usageOn(node.diskFault)) return null;
   const key = commandKey(sim, node);
   const cause = sim.nextWorldRecord();
   const command: NodeCommand = { type: 'disk-usage', usage };
-  const result = await ask(node, { type: 'command', key, command, cause });
+  const result = await runOnNode(node, { type: 'command', key, command, cause });
   node.commands += 1;
   return result;
 }

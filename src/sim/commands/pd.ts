@@ -3,15 +3,15 @@
 import { must } from '../../base/assert.ts';
 import { storeNode } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';
-import { tellNode } from '../ask-node.ts';
-import { actorProblem, pdProblem } from './refusing.ts';
+import { commandNode } from '../ask-node.ts';
+import { actorProblem, pdProblem } from './validation.ts';
 import type { CommandTable } from './table.ts';
 
-export type AskPd =
+export type PdRequestCommand =
   /** Sends a request to PD, as pd-ctl does. */
   { readonly type: 'pd'; readonly request: PdCommand };
 
-export const pd: CommandTable<AskPd> = {
+export const pdCommands: CommandTable<PdRequestCommand> = {
   pd: {
     nodes: () => [],
     lasts: false,
@@ -25,17 +25,18 @@ export const pd: CommandTable<AskPd> = {
           : undefined;
       // A store that still runs would go on serving beside the recovered Region.
       if (running !== undefined) return { kind: 'store-still-runs', node: running };
-      const heir = request.type === 'transfer-pd-leader' ? request.member : null;
-      if (heir !== null && !world.statuses.has(heir)) return { kind: 'no-such-member', node: heir };
+      const successor = request.type === 'transfer-pd-leader' ? request.member : null;
+      if (successor !== null && !world.statuses.has(successor))
+        return { kind: 'no-such-member', node: successor };
       return (
         pdProblem(world, 'answer') ??
-        (heir === null ? null : actorProblem(heir, world, 'pd', 'take-over'))
+        (successor === null ? null : actorProblem(successor, world, 'pd', 'take-over'))
       );
     },
     async carryOut(sim, command) {
       const { request } = command;
       const node = must(sim.pdLeader(), 'the leader of PD');
-      await tellNode(sim, command, { node, input: { type: 'pd', request } });
+      await commandNode(sim, command, { node, input: { type: 'pd', request } });
       return null;
     },
   },

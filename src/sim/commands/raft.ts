@@ -2,14 +2,14 @@
 
 import { storeNode, type NodeId, type Micros, type RegionId } from '../../tikv/ids.ts';
 import type { AdminRequest } from '../../tikv/raftstore/admin-command.ts';
-import { tellNode, tellNodes } from '../ask-node.ts';
-import type { Missed } from '../node-lifecycle.ts';
-import type { Refusal } from './refusal.ts';
-import { actorProblem, type NodeStatuses } from './refusing.ts';
+import { commandNode, commandNodes } from '../ask-node.ts';
+import type { MissedNodes } from '../node-lifecycle.ts';
+import type { CommandRefusal } from './refusal.ts';
+import { actorProblem, type NodeStatuses } from './validation.ts';
 import type { CommandTable } from './table.ts';
 import { onNodes } from './fault.ts';
 
-export type RaftCommand =
+export type ReplicaCommand =
   | { readonly type: 'campaign'; readonly node: NodeId; readonly region: RegionId }
   /** What is asked of the peer of a store besides reading and writing: members, leadership, the log. */
   | {
@@ -23,10 +23,10 @@ export type RaftCommand =
       readonly type: 'set-timer';
       readonly region: RegionId;
       readonly timers: readonly (readonly [NodeId, Micros])[];
-      readonly missed?: Missed;
+      readonly missed?: MissedNodes;
     };
 
-export const raft: CommandTable<RaftCommand> = {
+export const raftCommands: CommandTable<ReplicaCommand> = {
   campaign: {
     nodes: ({ node }) => [node],
     lasts: false,
@@ -34,7 +34,7 @@ export const raft: CommandTable<RaftCommand> = {
     refusal: ({ node }, world) => actorProblem(node, world, 'store', 'campaign'),
     async carryOut(sim, command) {
       const { node, region: regionId } = command;
-      await tellNode(sim, command, { node, input: { type: 'campaign', regionId } });
+      await commandNode(sim, command, { node, input: { type: 'campaign', regionId } });
       return null;
     },
   },
@@ -43,10 +43,10 @@ export const raft: CommandTable<RaftCommand> = {
     lasts: false,
     fault: null,
     refusal: ({ node, request }, world) =>
-      actorProblem(node, world, 'store', 'admin') ?? strangerProblem(request, world.statuses),
+      actorProblem(node, world, 'store', 'admin') ?? unknownStoreProblem(request, world.statuses),
     async carryOut(sim, command) {
       const { node, region: regionId, request } = command;
-      await tellNode(sim, command, { node, input: { type: 'admin', regionId, request } });
+      await commandNode(sim, command, { node, input: { type: 'admin', regionId, request } });
       return null;
     },
   },
@@ -68,19 +68,19 @@ export const raft: CommandTable<RaftCommand> = {
       const { region: regionId, timers } = command;
       const inputOf = ([node, timeout]: readonly [NodeId, number]) =>
         [node, { type: 'set-timer', regionId, timeout }] as const;
-      await tellNodes(sim, command, timers.map(inputOf));
+      await commandNodes(sim, command, timers.map(inputOf));
       return null;
     },
   },
 };
 
-function strangerProblem(request: AdminRequest, nodes: NodeStatuses): Refusal | null {
+function unknownStoreProblem(request: AdminRequest, nodes: NodeStatuses): CommandRefusal | null {
   const stores =
     request.type === 'transfer-leader'
       ? [request.to]
       : request.type === 'change-peer'
         ? request.changes.map(({ store }) => store)
         : [];
-  const stranger = stores.find((store) => !nodes.has(storeNode(store)));
-  return stranger === undefined ? null : { kind: 'no-such-store', node: storeNode(stranger) };
+  const unknown = stores.find((store) => !nodes.has(storeNode(store)));
+  return unknown === undefined ? null : { kind: 'no-such-store', node: storeNode(unknown) };
 }

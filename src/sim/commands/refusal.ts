@@ -6,7 +6,7 @@ import type { NodeId, NodeKind } from '../../tikv/ids.ts';
 import type { RecordId } from '../record-id.ts';
 
 /** The work that a command needs a running node to do. */
-export type Task =
+export type NodeTask =
   | 'commit'
   | 'request'
   | 'pass-on'
@@ -21,7 +21,7 @@ export type Task =
   | 'change-settings';
 
 /** The refusal kinds that carry no data. */
-type Plain =
+type SimpleKind =
   | 'pd-disk-lost'
   | 'bad-disk-delay'
   | 'bad-clock-offset'
@@ -42,7 +42,7 @@ type Plain =
   | 'load-too-short';
 
 /** The refusal kinds that carry only a node. */
-type OfNode =
+type NodeRefusalKind =
   | 'no-such-store'
   | 'no-such-member'
   | 'already-running'
@@ -60,22 +60,22 @@ type OfNode =
   | 'link-to-itself'
   | 'store-still-runs';
 
-export type Refusal =
-  | { readonly kind: Plain }
-  | { readonly kind: OfNode; readonly node: NodeId }
+export type CommandRefusal =
+  | { readonly kind: SimpleKind }
+  | { readonly kind: NodeRefusalKind; readonly node: NodeId }
   | { readonly kind: 'no-such-node'; readonly node: NodeId; readonly nodes: readonly NodeId[] }
   | {
       readonly kind: 'wrong-node-kind';
       readonly node: NodeId;
       readonly needs: NodeKind;
-      readonly task: Task;
+      readonly task: NodeTask;
     }
   | {
       readonly kind: 'node-paused' | 'node-down' | 'node-destroyed';
       readonly node: NodeId;
-      readonly task: Task;
+      readonly task: NodeTask;
     }
-  | { readonly kind: 'no-pd-leader'; readonly task: Task }
+  | { readonly kind: 'no-pd-leader'; readonly task: NodeTask }
   | {
       readonly kind: 'no-power';
       readonly node: NodeId;

@@ -8,13 +8,13 @@ import type { NodeId } from '../../tikv/ids.ts';
 import type { NodeCommand } from '../../tikv/node/command.ts';
 import { compileWritten, WRITABLE_RULES } from '../../tikv/node/writable-rules.ts';
 import { withWrittenRule } from '../../tikv/rules/written-rules.ts';
-import { tellNodes } from '../ask-node.ts';
+import { commandNodes } from '../ask-node.ts';
 import { ruleIdOf } from '../broken-rules.ts';
 import type { Reseed } from '../host.ts';
-import type { Missed } from '../node-lifecycle.ts';
+import type { MissedNodes } from '../node-lifecycle.ts';
 import type { Simulation } from '../simulation.ts';
-import { pdProblem } from './refusing.ts';
-import { never, type CommandTable } from './table.ts';
+import { pdProblem } from './validation.ts';
+import { neverRefused, type CommandTable } from './table.ts';
 import { onNodes } from './fault.ts';
 
 export type SettingsCommand =
@@ -23,31 +23,31 @@ export type SettingsCommand =
       readonly type: 'mutate';
       readonly rule: string;
       readonly on: boolean;
-      readonly missed?: Missed;
+      readonly missed?: MissedNodes;
     }
   /** Replaces one of TiKV's rules with the expression `text` on every node. If `text` is null, restores the rule. */
   | {
       readonly type: 'write-rule';
       readonly rule: string;
       readonly text: string | null;
-      readonly missed?: Missed;
+      readonly missed?: MissedNodes;
     }
   /** Changes a setting on every node. */
   | {
       readonly type: 'config-set';
       readonly name: SettingName;
       readonly value: number | boolean;
-      readonly missed?: Missed;
+      readonly missed?: MissedNodes;
     }
   /** Reseeds every random stream. Values that were already drawn, such as a timeout or a delay, do not change. */
-  | { readonly type: 'reseed'; readonly seed: number; readonly missed?: Missed }
+  | { readonly type: 'reseed'; readonly seed: number; readonly missed?: MissedNodes }
   /** Switches every node to a newer edition (version) of the engine's rules. Loom issues this command automatically. */
-  | { readonly type: 'upgrade'; readonly edition: number; readonly missed?: Missed };
+  | { readonly type: 'upgrade'; readonly edition: number; readonly missed?: MissedNodes };
 
 /** Matches the names of the settings that are stored in PD. */
 const OF_PD = /^(replication|schedule)\./;
 
-export const settings: CommandTable<SettingsCommand> = {
+export const settingsCommands: CommandTable<SettingsCommand> = {
   mutate: {
     nodes: () => [],
     lasts: true,
@@ -61,7 +61,7 @@ export const settings: CommandTable<SettingsCommand> = {
     async carryOut(sim, command) {
       const others = sim.broken.filter((rule) => rule !== command.rule);
       sim.broken = command.on ? [...others, command.rule] : others;
-      return tellRules(sim, command);
+      return broadcastRules(sim, command);
     },
   },
   'write-rule': {
@@ -76,19 +76,19 @@ export const settings: CommandTable<SettingsCommand> = {
     },
     carryOut(sim, command) {
       sim.written = withWrittenRule(sim.written, command);
-      return tellRules(sim, command);
+      return broadcastRules(sim, command);
     },
   },
   reseed: {
     nodes: () => [],
     lasts: false,
     fault: null,
-    refusal: never,
+    refusal: neverRefused,
     async carryOut(sim, command) {
       const { seed } = command;
       sim.seed = seed;
       sim.network.reseed(seed);
-      await tellNodes(sim, command, toAll(sim, { type: 'reseed', seed }));
+      await commandNodes(sim, command, toAll(sim, { type: 'reseed', seed }));
       return null;
     },
   },
@@ -100,7 +100,7 @@ export const settings: CommandTable<SettingsCommand> = {
       command.edition > edition ? null : { kind: 'already-upgraded', edition },
     carryOut(sim, command) {
       sim.edition = command.edition;
-      return tellRules(sim, command);
+      return broadcastRules(sim, command);
     },
   },
   'config-set': {
@@ -119,14 +119,14 @@ export const settings: CommandTable<SettingsCommand> = {
       const changed = changeSetting(sim.settings, name, value);
       assert(typeof changed !== 'string', 'the setting was checked');
       sim.settings = changed;
-      await tellNodes(sim, command, toAll(sim, { type: 'configure', name, value }));
+      await commandNodes(sim, command, toAll(sim, { type: 'configure', name, value }));
       return null;
     },
   },
 };
 
-async function tellRules(sim: Simulation, command: SettingsCommand): Promise<null> {
-  await tellNodes(sim, command, toAll(sim, { type: 'break-rules', rules: sim.rulesOff() }));
+async function broadcastRules(sim: Simulation, command: SettingsCommand): Promise<null> {
+  await commandNodes(sim, command, toAll(sim, { type: 'break-rules', rules: sim.rulesOff() }));
   return null;
 }
 

@@ -4,14 +4,14 @@
 import type { NodeId } from '../../tikv/ids.ts';
 import type { Hosts } from '../host.ts';
 import type { Marked } from '../mark.ts';
-import type { Missable } from '../node-lifecycle.ts';
+import type { MissableCommand } from '../node-lifecycle.ts';
 import type { RecordId } from '../record-id.ts';
 import type { Simulation, AnyCommand } from '../simulation.ts';
 import type { CommandFault } from './fault.ts';
-import type { Refusal } from './refusal.ts';
-import type { Refusing } from './refusing.ts';
+import type { CommandRefusal } from './refusal.ts';
+import type { ValidationContext } from './validation.ts';
 
-export interface GiveOptions extends Marked {
+export interface IssueOptions extends Marked {
   /** For a power cut, provides the hosts that run the nodes afterward. */
   readonly swap?: () => Promise<Hosts>;
 }
@@ -27,9 +27,9 @@ export interface CommandHandler<C> {
   /** What it breaks, repairs or steers. Null for work and administration. */
   readonly fault: ((command: C) => CommandFault) | null;
   /** Returns why the command cannot run now, or null if it can. All the nodes it names are known to exist. */
-  readonly refusal: (command: C, world: Refusing) => Refusal | null;
+  readonly refusal: (command: C, world: ValidationContext) => CommandRefusal | null;
   /** Executes and journals the command. Returns the number of the operation that it starts, or null. */
-  readonly carryOut: (sim: Simulation, command: C, options: GiveOptions) => Promise<number | null>;
+  readonly carryOut: (sim: Simulation, command: C, options: IssueOptions) => Promise<number | null>;
 }
 
 export type CommandTable<Family extends AnyCommand> = {
@@ -37,24 +37,27 @@ export type CommandTable<Family extends AnyCommand> = {
 };
 
 /** Builds the executor of a command that changes the nodes' environment. The command is journaled before its effects. */
-export const told =
+export const journaled =
   <C extends AnyCommand>(
     change: (
       sim: Simulation,
       command: C,
-      of: { readonly cause: RecordId; readonly options: GiveOptions },
+      of: { readonly cause: RecordId; readonly options: IssueOptions },
     ) => Promise<void> | void,
   ) =>
-  async (sim: Simulation, command: C, options: GiveOptions): Promise<null> => {
-    const cause = sim.emit({ type: 'command/given', command: asWanted(command), op: null }, null);
+  async (sim: Simulation, command: C, options: IssueOptions): Promise<null> => {
+    const cause = sim.emit(
+      { type: 'command/given', command: withoutMissed(command), op: null },
+      null,
+    );
     await change(sim, command, { cause, options });
     return null;
   };
 
 /** The command without the nodes that died while starting. The journal reports those deaths when they happen. */
-function asWanted({ missed: _missed, ...wanted }: Missable): AnyCommand {
-  return wanted;
+function withoutMissed({ missed: _missed, ...command }: MissableCommand): AnyCommand {
+  return command;
 }
 
 /** The validator for commands that can always run. */
-export const never = (): null => null;
+export const neverRefused = (): null => null;

@@ -1,39 +1,42 @@
 import { describe, expect, test } from 'vitest';
 import {
-  judged,
+  firstViolation,
   NOOP,
   PUT,
-  settled,
-  objections,
+  settledJournal,
+  failedJudges,
   judgedJournal,
 } from '../../testing/fixtures/hand-journal.ts';
 import { appliedBound, replicaAgreement, stateMachineSafety } from './applies.ts';
 
 describe('R5 state machine safety', () => {
   test('an entry is applied again after a power loss', () => {
-    const journal = settled([NOOP, PUT]);
+    const journal = settledJournal([NOOP, PUT]);
     journal.kill('s2');
     journal.start('s2', { term: 6, vote: 101, commit: 7, applied: 5, log: [NOOP, PUT] });
     journal.apply('s2', NOOP);
     journal.apply('s2', PUT);
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
   });
 
   test('another entry, of another term', () => {
-    const journal = settled([NOOP, PUT]);
+    const journal = settledJournal([NOOP, PUT]);
     const id = journal.apply('s3', [7, 7, 'a=1']);
-    const found = judged(stateMachineSafety(), journal);
+    const found = firstViolation(stateMachineSafety(), journal);
     expect(found?.text).toMatch(/S3.*7.*7.*S1.*6/);
     expect(found?.witnesses[0]).toEqual(id);
     expect(found?.witnesses[1]?.node).toBe('s1');
   });
 
   test('another entry of the same term, by the same store', () => {
-    const journal = settled([NOOP, PUT]);
+    const journal = settledJournal([NOOP, PUT]);
     journal.kill('s1');
     journal.start('s1', { term: 6, vote: 101, commit: 7, applied: 6, log: [NOOP, PUT] });
     journal.apply('s1', [7, 6, 'a=2']);
-    expect(judged(stateMachineSafety(), journal)?.facts).toMatchObject({ node: 's1', first: 's1' });
+    expect(firstViolation(stateMachineSafety(), journal)?.facts).toMatchObject({
+      node: 's1',
+      first: 's1',
+    });
   });
 });
 
@@ -54,7 +57,7 @@ describe('R10 applied bound', () => {
     journal.apply('s1', NOOP);
     journal.kill('s1');
     journal.start('s1', { term: 6, vote: 101, commit: 5, applied: 6, log: [] });
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
   });
 
   test('its disk may get the entry later, and still not know that it is committed', () => {
@@ -66,14 +69,14 @@ describe('R10 applied bound', () => {
     journal.start('s1', stored);
     journal.kill('s1');
     journal.start('s1', stored);
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
     // The peer is removed, and the power fails before its tombstone is on disk.
     journal.tell('s1', { type: 'raftstore/peer-destroyed', region: 1, peer: 101, reason: 'told' });
     for (const _ of ['once', 'again']) {
       journal.kill('s1');
       journal.start('s1', stored);
     }
-    expect(judged(appliedBound(), journal)).toBeNull();
+    expect(firstViolation(appliedBound(), journal)).toBeNull();
   });
 
   test('what it had on disk before it was applied is known to be committed after a restart', () => {
@@ -85,14 +88,16 @@ describe('R10 applied bound', () => {
     journal.apply('s1', NOOP);
     journal.kill('s1');
     journal.start('s1', { term: 6, vote: 101, commit: 5, applied: 6, log: [NOOP] });
-    expect(judged(appliedBound(), journal)?.text).toMatch(/S1 started with entry 6 applied/);
+    expect(firstViolation(appliedBound(), journal)?.text).toMatch(
+      /S1 started with entry 6 applied/,
+    );
   });
 
   test('a leader that steps down still applies what it had taken up', () => {
     const journal = committedByOthers();
     journal.follow('s1', 7);
     journal.apply('s1', NOOP);
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
   });
 
   test('beyond the commit index', () => {
@@ -100,7 +105,7 @@ describe('R10 applied bound', () => {
     journal.elect('s1', 6, ['s2', 's3']);
     journal.store('s1', NOOP);
     journal.apply('s1', NOOP);
-    expect(judged(appliedBound(), journal)?.text).toMatch(/S1.*6.*5/);
+    expect(firstViolation(appliedBound(), journal)?.text).toMatch(/S1.*6.*5/);
   });
 
   test('before the own disk has it', () => {
@@ -109,47 +114,56 @@ describe('R10 applied bound', () => {
     journal.append('s2', NOOP);
     journal.commit('s2', 6, 6);
     journal.apply('s2', NOOP);
-    expect(judged(appliedBound(), journal)?.text).toMatch(/S2.*6.*6/);
+    expect(firstViolation(appliedBound(), journal)?.text).toMatch(/S2.*6.*6/);
   });
 
   test('a store starts with more applied than it knows committed', () => {
     const journal = judgedJournal();
     journal.kill('s3');
     journal.start('s3', { term: 6, commit: 6, applied: 7, log: [NOOP, PUT] });
-    expect(judged(appliedBound(), journal)?.facts).toMatchObject({ applied: 7, committed: 6 });
+    expect(firstViolation(appliedBound(), journal)?.facts).toMatchObject({
+      applied: 7,
+      committed: 6,
+    });
   });
 });
 
 describe('S8 replicas agree', () => {
   test('replicas that have applied differently far hold different data', () => {
-    const journal = settled([NOOP, PUT]);
+    const journal = settledJournal([NOOP, PUT]);
     journal.store('s1', [8, 6, 'b=1']);
     journal.store('s2', [8, 6, 'b=1']);
     journal.commit('s1', 8, 6, 'quorum');
     journal.apply('s1', [8, 6, 'b=1'], 888);
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
   });
 
   test('the same entry, other data', () => {
-    const journal = settled([NOOP, PUT]);
+    const journal = settledJournal([NOOP, PUT]);
     journal.apply('s3', PUT, 99);
-    expect(judged(replicaAgreement(), journal)?.text).toMatch(/S3.*S1.*7.*1/);
+    expect(firstViolation(replicaAgreement(), journal)?.text).toMatch(/S3.*S1.*7.*1/);
   });
 
   test('a store that applies its log again after a power loss must reach the same data', () => {
-    const journal = settled([NOOP, PUT]);
+    const journal = settledJournal([NOOP, PUT]);
     journal.kill('s2');
     journal.start('s2', { term: 6, vote: 101, commit: 7, applied: 5, log: [NOOP, PUT] });
     journal.apply('s2', NOOP, 0);
-    expect(judged(replicaAgreement(), journal)?.facts).toMatchObject({ index: 6, states: [0, 6] });
+    expect(firstViolation(replicaAgreement(), journal)?.facts).toMatchObject({
+      index: 6,
+      states: [0, 6],
+    });
   });
 
   test('a snapshot brings the data of its last entry', () => {
-    const journal = settled([NOOP, PUT]);
+    const journal = settledJournal([NOOP, PUT]);
     journal.restore('s3', 7, 6);
     journal.install('s3', PUT);
-    expect(judged(replicaAgreement(), journal)).toBeNull();
+    expect(firstViolation(replicaAgreement(), journal)).toBeNull();
     journal.install('s3', PUT, 99);
-    expect(judged(replicaAgreement(), journal)?.facts).toMatchObject({ index: 7, states: [99, 7] });
+    expect(firstViolation(replicaAgreement(), journal)?.facts).toMatchObject({
+      index: 7,
+      states: [99, 7],
+    });
   });
 });

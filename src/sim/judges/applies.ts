@@ -5,8 +5,8 @@ import { covering, type BytesRange } from '../../base/bytes.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import { boundsOf } from '../../tikv/raftstore/key-space.ts';
 import { regionsOverlap } from '../../tikv/raftstore/region.ts';
-import { Atlas, RANGE_EVENTS, type Held } from './atlas.ts';
-import { called, judgeOf, type Judge } from './judge.ts';
+import { RangeTracker, RANGE_EVENTS, type TrackedRegion } from './range-tracker.ts';
+import { nodeLabel, judgeOf, type Judge } from './judge.ts';
 import { onDisk } from './commits.ts';
 
 /** An entry that is applied again after a restart is also compared with its first application. */
@@ -19,11 +19,11 @@ export const stateMachineSafety = (): Judge =>
       const { region, index, term, digest } = event;
       const first = past.region(region)?.applied.at(index);
       if (first === undefined || (first.term === term && first.digest === digest)) return null;
-      const other = called(first.by.node);
+      const other = nodeLabel(first.by.node);
       return {
         says: phrase(
           '{store} applied entry {index} of term {term}, but {other} applied a different one of term {firstTerm} there.',
-          { store: called(id.node), index, term, other, firstTerm: first.term },
+          { store: nodeLabel(id.node), index, term, other, firstTerm: first.term },
         ),
         facts: { region, index, node: id.node, term, first: first.by.node, firstTerm: first.term },
         witnesses: [first.by],
@@ -46,7 +46,7 @@ export const appliedBound = (): Judge =>
         return {
           says: phrase(
             '{store} started with entry {applied} applied, but knows only entries up to {commit} as committed.',
-            { store: called(id.node), applied, commit },
+            { store: nodeLabel(id.node), applied, commit },
           ),
           facts: { node: id.node, region: region.id, applied, committed: commit },
           witnesses: [],
@@ -61,7 +61,7 @@ export const appliedBound = (): Judge =>
         return {
           says: phrase(
             '{store} applied entry {index}, but knows only entries up to {committed} as committed.',
-            { store: called(id.node), index, committed },
+            { store: nodeLabel(id.node), index, committed },
           ),
           facts,
           witnesses: [peer.log.at(index)?.by],
@@ -70,7 +70,7 @@ export const appliedBound = (): Judge =>
       if (peer.ledTerm === term || onDisk(peer, { index, term, digest, by: id })) return null;
       return {
         says: phrase('{store} applied entry {index} of term {term}, which is not on its disk.', {
-          store: called(id.node),
+          store: nodeLabel(id.node),
           index,
           term,
         }),
@@ -81,11 +81,15 @@ export const appliedBound = (): Judge =>
   });
 
 /** A neighbor counts too, because a store applies a merge before it reports the new bounds. */
-function isNear(destroyed: BytesRange, id: RegionId, held: ReadonlyMap<RegionId, Held>): boolean {
+function isNear(
+  destroyed: BytesRange,
+  id: RegionId,
+  held: ReadonlyMap<RegionId, TrackedRegion>,
+): boolean {
   const own = held.get(id)?.region;
   if (own === undefined) return true;
   const bounds = boundsOf('txn', destroyed);
-  const touches = ({ region }: Held): boolean =>
+  const touches = ({ region }: TrackedRegion): boolean =>
     region === own ||
     (own.endKey !== '' && region.startKey === own.endKey) ||
     (own.startKey !== '' && region.endKey === own.startKey);
@@ -94,8 +98,8 @@ function isNear(destroyed: BytesRange, id: RegionId, held: ReadonlyMap<RegionId,
 
 /** UnsafeDestroyRange bypasses the log, so replicas may differ permanently where it was used. */
 export function replicaAgreement(): Judge {
-  const atlas = new Atlas();
-  const memory = { held: atlas.held, destroyed: null as BytesRange | null };
+  const ranges = new RangeTracker();
+  const memory = { held: ranges.held, destroyed: null as BytesRange | null };
   return judgeOf({
     id: 'inv:S8',
     name: 'replica-agreement',
@@ -106,17 +110,17 @@ export function replicaAgreement(): Judge {
       if (event.type === 'world/started') memory.destroyed = event.cluster.destroyedKeys ?? null;
       else if (event.type === 'raftstore/range-destroyed')
         memory.destroyed = covering(event, memory.destroyed ?? undefined);
-      else if (event.type !== 'raftstore/applied') atlas.take({ ...record, event });
+      else if (event.type !== 'raftstore/applied') ranges.take({ ...record, event });
       if (event.type !== 'raftstore/applied' && event.type !== 'raftstore/snapshot-installed')
         return null;
       const { region, index, state } = event;
       const first = past.region(region)?.applied.at(index);
       if (first === undefined || first.state === state) return null;
-      if (memory.destroyed && isNear(memory.destroyed, region, atlas.on(id.node))) return null;
+      if (memory.destroyed && isNear(memory.destroyed, region, ranges.on(id.node))) return null;
       return {
         says: phrase(
           '{store} and {otherStore} both applied entry {index} of Region {region}, but have different data.',
-          { store: called(id.node), otherStore: called(first.by.node), index, region },
+          { store: nodeLabel(id.node), otherStore: nodeLabel(first.by.node), index, region },
         ),
         facts: { region, index, nodes: [id.node, first.by.node], states: [state, first.state] },
         witnesses: [first.by],

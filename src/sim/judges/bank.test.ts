@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { judged, objections } from '../../testing/fixtures/hand-journal.ts';
+import { firstViolation, failedJudges } from '../../testing/fixtures/hand-journal.ts';
 import { TxnJournal } from '../../testing/fixtures/txn-journal.ts';
 import { WORLD } from '../record-id.ts';
 import { sameTotal } from './bank.ts';
@@ -32,7 +32,7 @@ describe('the total of a bank', () => {
     const journal = bank();
     pay(journal, [30, 40], { ann: '70', bob: '130' });
     pay(journal, [50, 60], { bob: '0', ann: '200' });
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
   });
 
   test('an old amount that is written again with a rollback is not paid again', () => {
@@ -40,7 +40,7 @@ describe('the total of a bank', () => {
     pay(journal, [30, 40], { ann: '70', bob: '130' });
     journal.write('ann', [10, 20], { shortValue: '100', overlappedRollback: true, gcFence: 40 });
     journal.applied();
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
   });
 
   test('a one-phase commit counts as a whole', () => {
@@ -48,13 +48,13 @@ describe('the total of a bank', () => {
     journal.write('ann', [30, 31], { shortValue: '70' });
     journal.write('bob', [30, 31], { shortValue: '130' });
     journal.applied();
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
   });
 
   test('money appears', () => {
     const journal = bank();
     journal.beginTxn(30, 't7');
     pay(journal, [30, 40], { ann: '70', bob: '140' });
-    expect(judged(sameTotal(), journal)?.text).toMatch(/c1’s transaction t7.*200.*210/);
+    expect(firstViolation(sameTotal(), journal)?.text).toMatch(/c1’s transaction t7.*200.*210/);
   });
 });

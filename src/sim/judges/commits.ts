@@ -3,9 +3,9 @@
 import { phrase, type Phrase } from '../../base/phrase.ts';
 import { NONE, pushed } from '../../base/lists.ts';
 import type { RaftPast, RegionPast } from './raft-past.ts';
-import { Indexed } from './indexed.ts';
-import { called, judgeOf, type Finding, type Judge } from './judge.ts';
-import { sameEntry, type Entry, type PeerPast, type Voters } from './peer-past.ts';
+import { IndexedLog } from './indexed-log.ts';
+import { nodeLabel, judgeOf, type Finding, type Judge } from './judge.ts';
+import { sameEntry, type TrackedEntry, type PeerPast, type Voters } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';
 
 type CommitRecord = RecordOf<
@@ -31,22 +31,22 @@ function commitFinding(record: CommitRecord, past: RaftPast): Finding | null {
       node: id.node,
       from: firstIndex,
       to: commit,
-      log: new Indexed(firstIndex - 1, log),
+      log: new IndexedLog(firstIndex - 1, log),
     });
   }
   const region = past.region(event.region);
   const peer = region?.peerOn(id.node);
   if (region === undefined || peer === undefined) return null;
   if (event.type !== 'raft/committed') return changesCommitted(event, peer);
-  if (event.index < peer.committed) return fellBack(peer, event.index);
+  if (event.index < peer.committed) return commitRegression(peer, event.index);
   const from = Math.max(peer.committed, peer.log.base) + 1;
   return differs(region, { node: id.node, from, to: event.index, log: peer.log });
 }
 
-function fellBack({ node, region, committed }: PeerPast, index: number): Finding {
+function commitRegression({ node, region, committed }: PeerPast, index: number): Finding {
   return {
     says: phrase('{store} moved its commit index back from {committed} to {index}.', {
-      store: called(node),
+      store: nodeLabel(node),
       committed,
       index,
     }),
@@ -66,11 +66,11 @@ function changesCommitted(
     says:
       event.type === 'raft/appended'
         ? phrase('{store} replaced entry {from}, although it was committed.', {
-            store: called(peer.node),
+            store: nodeLabel(peer.node),
             from,
           })
         : phrase('{store} deleted entry {from}, although it was committed.', {
-            store: called(peer.node),
+            store: nodeLabel(peer.node),
             from,
           }),
     facts: { node: peer.node, region: peer.region, from, committed: peer.committed },
@@ -85,7 +85,7 @@ function differs(
     node: string;
     from: number;
     to: number;
-    log: Indexed<Omit<Entry, 'by'>>;
+    log: IndexedLog<Omit<TrackedEntry, 'by'>>;
   },
 ): Finding | null {
   const { node, from, to, log } = of;
@@ -95,7 +95,7 @@ function differs(
     if (mine === undefined)
       return {
         says: phrase('{store} has a commit index of {to}, but no entry {index}.', {
-          store: called(node),
+          store: nodeLabel(node),
           to,
           index: i,
         }),
@@ -106,7 +106,7 @@ function differs(
     return {
       says: phrase(
         '{store} counts entry {index} of term {term} as committed, but the committed one is of term {entryTerm}.',
-        { store: called(node), index: i, term: mine.term, entryTerm: known.entry.term },
+        { store: nodeLabel(node), index: i, term: mine.term, entryTerm: known.entry.term },
       ),
       facts: { node, region, index: i, term: mine.term, first: known.entry.term },
       witnesses: [known.by, known.entry.by],
@@ -128,7 +128,7 @@ export const currentTermCommit = (): Judge =>
       return {
         says: phrase(
           '{store} is the leader in term {term}, but committed entry {index} of term {otherTerm} by counting replicas.',
-          { store: called(id.node), term: peer.term, index, otherTerm: event.term },
+          { store: nodeLabel(id.node), term: peer.term, index, otherTerm: event.term },
         ),
         facts: { node: id.node, region, index, entryTerm: event.term, term: peer.term },
         witnesses: [peer.log.at(index)?.by],
@@ -156,7 +156,7 @@ export const quorumDurability = (): Judge =>
       const shortfall = onlySomeHave(short.holders.length, short.voters.length);
       return {
         says: phrase('{store} committed entry {index} of term {term}. {shortfall}', {
-          store: called(id.node),
+          store: nodeLabel(id.node),
           index: event.index,
           term: event.term,
           shortfall,
@@ -178,7 +178,7 @@ function onlySomeHave(holders: number, voters: number): Phrase {
 export function notOnDisks(
   region: RegionPast,
   conf: Voters,
-  entry: Entry,
+  entry: TrackedEntry,
 ): { readonly holders: readonly string[]; readonly voters: readonly number[] } | null {
   return tooFew(region, conf.voters, entry) ?? tooFew(region, conf.votersOutgoing, entry);
 }
@@ -187,7 +187,7 @@ export function notOnDisks(
 export function notOnSurvivors(
   region: RegionPast,
   conf: Voters,
-  entry: Entry,
+  entry: TrackedEntry,
 ): ReturnType<typeof notOnDisks> {
   const survivors = region.peers
     .filter(({ id }) => conf.voters.includes(id) || conf.votersOutgoing.includes(id))
@@ -198,7 +198,7 @@ export function notOnSurvivors(
     : { holders, voters: survivors.map(({ id }) => id) };
 }
 
-function tooFew({ byId }: RegionPast, voters: readonly number[], entry: Entry) {
+function tooFew({ byId }: RegionPast, voters: readonly number[], entry: TrackedEntry) {
   if (voters.length === 0) return null;
   const minority = voters.length - (Math.floor(voters.length / 2) + 1);
   let holders: readonly string[] = NONE;
@@ -211,7 +211,7 @@ function tooFew({ byId }: RegionPast, voters: readonly number[], entry: Entry) {
   return { holders, voters };
 }
 
-export function onDisk({ disk }: PeerPast, entry: Entry): boolean {
+export function onDisk({ disk }: PeerPast, entry: TrackedEntry): boolean {
   if (entry.index <= disk.base) return true;
   const held = disk.at(entry.index);
   return held !== undefined && sameEntry(held, entry);

@@ -1,5 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { judged, objections, judgedJournal } from '../../testing/fixtures/hand-journal.ts';
+import {
+  firstViolation,
+  failedJudges,
+  judgedJournal,
+} from '../../testing/fixtures/hand-journal.ts';
 import { electionSafety, termMonotonic } from './elections.ts';
 
 describe('R1 election safety', () => {
@@ -7,21 +11,21 @@ describe('R1 election safety', () => {
     const journal = judgedJournal();
     journal.elect('s1', 6, ['s2']);
     journal.elect('s2', 7, ['s3']);
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
   });
 
   test('the same peer may be told twice as the leader of a term', () => {
     const journal = judgedJournal();
     journal.elect('s1', 6, ['s2']);
     journal.lead('s1', 6, 5);
-    expect(judged(electionSafety(), journal)).toBeNull();
+    expect(firstViolation(electionSafety(), journal)).toBeNull();
   });
 
   test('two leaders of one term', () => {
     const journal = judgedJournal();
     const first = journal.lead('s1', 6, 5);
     const second = journal.lead('s3', 6, 5);
-    expect(judged(electionSafety(), journal)).toMatchObject({
+    expect(firstViolation(electionSafety(), journal)).toMatchObject({
       judge: 'inv:R1',
       text: expect.stringMatching(/S1.*S3.*1.*6/) as string,
       facts: { region: 1, term: 6, leaders: ['s1', 's3'] },
@@ -35,7 +39,7 @@ describe('R1 election safety', () => {
     journal.kill('s1');
     journal.elect('s2', 7, ['s3']);
     journal.lead('s3', 6, 5);
-    expect(judged(electionSafety(), journal)?.text).toContain('S1 and S3');
+    expect(firstViolation(electionSafety(), journal)?.text).toContain('S1 and S3');
   });
 });
 
@@ -52,7 +56,7 @@ describe('R9 terms and votes', () => {
     journal.kill('s2');
     journal.start('s2', { term: 6, vote: 101 });
     journal.vote('s2', 's3', 7);
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
   });
 
   test('a vote that reached neither disk nor wire may be forgotten', () => {
@@ -63,7 +67,7 @@ describe('R9 terms and votes', () => {
     journal.start('s2');
     journal.candidate('s3', 6);
     journal.vote('s2', 's3', 6);
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
   });
 
   test('asking for a pre-vote, and granting one, promises no term', () => {
@@ -72,14 +76,14 @@ describe('R9 terms and votes', () => {
     journal.send('s2', 's1', { msgType: 'MsgRequestPreVoteResponse', term: 6 });
     journal.kill('s1');
     journal.start('s1');
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
   });
 
   test('a term goes back while the peer runs', () => {
     const journal = judgedJournal();
     journal.follow('s1', 7);
     journal.follow('s1', 6);
-    expect(judged(termMonotonic(), journal)).toMatchObject({
+    expect(firstViolation(termMonotonic(), journal)).toMatchObject({
       text: expect.stringMatching(/S1.*7.*6/) as string,
     });
   });
@@ -87,33 +91,39 @@ describe('R9 terms and votes', () => {
   test('two votes in one term', () => {
     const journal = journalOfVote();
     journal.grant('s2', 's3', 6);
-    expect(judged(termMonotonic(), journal)?.text).toMatch(/S2.*S3.*6.*S1/);
+    expect(firstViolation(termMonotonic(), journal)?.text).toMatch(/S2.*S3.*6.*S1/);
   });
 
   test('a candidate has voted for itself', () => {
     const journal = judgedJournal();
     journal.candidate('s2', 6);
     journal.grant('s2', 's1', 6);
-    expect(judged(termMonotonic(), journal)?.facts).toMatchObject({ first: 102, second: 101 });
+    expect(firstViolation(termMonotonic(), journal)?.facts).toMatchObject({
+      first: 102,
+      second: 101,
+    });
   });
 
   test('a vote that was told is gone after the restart', () => {
     const journal = journalOfVote();
     journal.kill('s2');
     journal.start('s2', { term: 6, vote: 0 });
-    expect(judged(termMonotonic(), journal)?.text).toMatch(/S2.*6.*S1/);
+    expect(firstViolation(termMonotonic(), journal)?.text).toMatch(/S2.*6.*S1/);
   });
 
   test('a term that was told is gone after the restart', () => {
     const journal = journalOfVote();
     journal.kill('s2');
     journal.start('s2');
-    expect(judged(termMonotonic(), journal)?.text).toMatch(/S2.*5.*6/);
+    expect(firstViolation(termMonotonic(), journal)?.text).toMatch(/S2.*5.*6/);
   });
 
   test('two candidates are told of one vote', () => {
     const journal = journalOfVote();
     journal.answer('s2', 's3', 6);
-    expect(judged(termMonotonic(), journal)?.facts).toMatchObject({ first: 101, second: 103 });
+    expect(firstViolation(termMonotonic(), journal)?.facts).toMatchObject({
+      first: 101,
+      second: 103,
+    });
   });
 });

@@ -2,11 +2,11 @@
 
 import { phrase } from '../../base/phrase.ts';
 import type { RaftMessage } from '../../tikv/raftstore/message.ts';
-import { toldVote, type RaftPast } from './raft-past.ts';
-import { called, judgeOf, type Finding, type Judge } from './judge.ts';
+import { announcedVote, type RaftPast } from './raft-past.ts';
+import { nodeLabel, judgeOf, type Finding, type Judge } from './judge.ts';
 import type { PeerPast } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';
-import { peerCalled } from './peer-name.ts';
+import { peerLabel } from './peer-name.ts';
 
 /** Compares against all past leaders, not only the current one. */
 export const electionSafety = (): Judge =>
@@ -21,7 +21,7 @@ export const electionSafety = (): Judge =>
       return {
         says: phrase(
           '{store} and {otherStore} both became leader of Region {region} in term {term}.',
-          { store: called(first.node), otherStore: called(id.node), region, term },
+          { store: nodeLabel(first.node), otherStore: nodeLabel(id.node), region, term },
         ),
         facts: { region, term, leaders: [first.node, id.node] },
         witnesses: [first.by],
@@ -73,9 +73,9 @@ function peerOf({ event, id }: TermRecord, past: RaftPast): PeerPast | undefined
 function termFinding({ event }: TermRecord, peer: PeerPast, past: RaftPast): Finding | null {
   switch (event.type) {
     case 'raftstore/peer-started':
-      return event.peer === peer.id ? forgotten(event, peer, past) : null;
+      return event.peer === peer.id ? lostHardState(event, peer, past) : null;
     case 'network/sent':
-      return event.message.type === 'raft' ? toldTwice(event.message, peer, past) : null;
+      return event.message.type === 'raft' ? announcedTwice(event.message, peer, past) : null;
     case 'raft/voted': {
       const { candidate, term } = event;
       const again = event.granted && !event.pre && term === peer.term && peer.vote !== 0;
@@ -94,7 +94,7 @@ function wentBack(peer: PeerPast, term: number): Finding | null {
   if (term >= peer.term) return null;
   return {
     says: phrase('{store} went back from term {term} to term {otherTerm}.', {
-      store: called(peer.node),
+      store: nodeLabel(peer.node),
       term: peer.term,
       otherTerm: term,
     }),
@@ -106,10 +106,10 @@ function wentBack(peer: PeerPast, term: number): Finding | null {
 function votedTwice(peer: PeerPast, term: number, candidate: number, past: RaftPast): Finding {
   return {
     says: phrase('{store} voted for {candidate} in term {term}, after it had voted for {vote}.', {
-      store: called(peer.node),
-      candidate: peerCalled(past.region(peer.region), candidate),
+      store: nodeLabel(peer.node),
+      candidate: peerLabel(past.region(peer.region), candidate),
       term,
-      vote: peerCalled(past.region(peer.region), peer.vote),
+      vote: peerLabel(past.region(peer.region), peer.vote),
     }),
     facts: { node: peer.node, region: peer.region, term, first: peer.vote, second: candidate },
     witnesses: [peer.startedBy],
@@ -117,7 +117,7 @@ function votedTwice(peer: PeerPast, term: number, candidate: number, past: RaftP
 }
 
 /** After a restart, the disk must have the term and vote that the peer had already sent. */
-function forgotten(
+function lostHardState(
   event: Extract<TermRecord['event'], { type: 'raftstore/peer-started' }>,
   peer: PeerPast,
   past: RaftPast,
@@ -128,7 +128,7 @@ function forgotten(
     return {
       says: phrase(
         '{store} restarted in term {term}, but had already sent messages in term {saidTerm}.',
-        { store: called(node), term, saidTerm: said.term },
+        { store: nodeLabel(node), term, saidTerm: said.term },
       ),
       facts: { node, region, before: said.term, term },
       witnesses: [said.by],
@@ -140,15 +140,15 @@ function forgotten(
       vote === 0
         ? phrase(
             '{store} restarted in term {term} and has no vote there, but had already announced its vote for {vote}.',
-            { store: called(node), term, vote: peerCalled(past.region(region), voted.vote) },
+            { store: nodeLabel(node), term, vote: peerLabel(past.region(region), voted.vote) },
           )
         : phrase(
             '{store} restarted in term {term} and has voted for {vote} there, but had already announced its vote for {told}.',
             {
-              store: called(node),
+              store: nodeLabel(node),
               term,
-              vote: peerCalled(past.region(region), vote),
-              told: peerCalled(past.region(region), voted.vote),
+              vote: peerLabel(past.region(region), vote),
+              told: peerLabel(past.region(region), voted.vote),
             },
           ),
     facts: { node, region, term, first: voted.vote, second: vote },
@@ -156,22 +156,22 @@ function forgotten(
   };
 }
 
-function toldTwice(
+function announcedTwice(
   envelope: RaftMessage,
   { node, region, toldVote: before, toldTerm: said }: PeerPast,
   past: RaftPast,
 ): Finding | null {
-  const vote = toldVote(envelope.message);
+  const vote = announcedVote(envelope.message);
   const { term } = envelope.message;
   if (vote === null || before === null || before.term !== term || before.vote === vote) return null;
   return {
     says: phrase(
       '{store} announced its vote for {vote} in term {term}, after it had announced one for {earlier}.',
       {
-        store: called(node),
-        vote: peerCalled(past.region(region), vote),
+        store: nodeLabel(node),
+        vote: peerLabel(past.region(region), vote),
         term,
-        earlier: peerCalled(past.region(region), before.vote),
+        earlier: peerLabel(past.region(region), before.vote),
       },
     ),
     facts: { node, region, term, first: before.vote, second: vote },

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { judged, objections } from '../../testing/fixtures/hand-journal.ts';
+import { firstViolation, failedJudges } from '../../testing/fixtures/hand-journal.ts';
 import { TxnJournal } from '../../testing/fixtures/txn-journal.ts';
 import { onlyGarbage } from './garbage.ts';
 
@@ -48,9 +48,9 @@ describe('M14 only garbage', () => {
     journal.report(40);
     journal.collect(null);
     journal.move(39, 0);
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
     journal.move(40, 0);
-    expect(judged(onlyGarbage(), journal)?.text).toMatch(/40.*c1/);
+    expect(firstViolation(onlyGarbage(), journal)?.text).toMatch(/40.*c1/);
   });
 
   test('a silent reader may be passed only if it died, was paused, or reported in vain', () => {
@@ -61,7 +61,7 @@ describe('M14 only garbage', () => {
       journal.go(20);
       meanwhile(journal);
       journal.move(50, 0);
-      return judged(onlyGarbage(), journal) === null;
+      return firstViolation(onlyGarbage(), journal) === null;
     };
     expect(isPassable(() => null)).toBe(false);
     expect(isPassable((journal) => journal.report(40, false))).toBe(true);
@@ -78,11 +78,11 @@ describe('M14 only garbage', () => {
     journal.lock('c', 12);
     const settled = journal.records.length;
     journal.move(20, 20);
-    expect(judged(onlyGarbage(), journal)?.text).toMatch(/T10.*\ba\b/);
+    expect(firstViolation(onlyGarbage(), journal)?.text).toMatch(/T10.*\ba\b/);
     journal.records.length = settled;
     journal.rollbackKey('a', 10);
     journal.move(20, 20);
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
   });
 
   test('each of two overlapping rounds answers only for the locks that it could find', () => {
@@ -92,15 +92,21 @@ describe('M14 only garbage', () => {
     journal.lock('b', 12);
     journal.move(30, 0);
     journal.move(30, 20);
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
     journal.move(30, 30);
-    expect(judged(onlyGarbage(), journal)?.facts).toMatchObject({ key: 'a', safePoint: 30 });
+    expect(firstViolation(onlyGarbage(), journal)?.facts).toMatchObject({
+      key: 'a',
+      safePoint: 30,
+    });
     const skipped = new Collected();
     skipped.lock('a', 10);
     skipped.move(20, 0);
     skipped.move(30, 0);
     skipped.move(30, 20);
-    expect(judged(onlyGarbage(), skipped)?.facts).toMatchObject({ key: 'a', safePoint: 20 });
+    expect(firstViolation(onlyGarbage(), skipped)?.facts).toMatchObject({
+      key: 'a',
+      safePoint: 20,
+    });
   });
 
   test('a reader’s silence is measured on PD’s clock', () => {
@@ -110,7 +116,7 @@ describe('M14 only garbage', () => {
       journal.report(40);
       journal.tell('world', { type: 'node/clock-set', node, offset, ppm: 0 });
       journal.move(50, 0);
-      return judged(onlyGarbage(), journal)?.facts ?? null;
+      return firstViolation(onlyGarbage(), journal)?.facts ?? null;
     };
     expect(after('pd1', 16_000_000)).toBeNull();
     expect(after('pd1', 5_000_000)).toMatchObject({ readTs: 40 });
@@ -124,7 +130,7 @@ describe('M14 only garbage', () => {
     journal.report(40);
     journal.takeReport(late);
     journal.move(50, 0);
-    expect(judged(onlyGarbage(), journal)?.facts).toMatchObject({ readTs: 40 });
+    expect(firstViolation(onlyGarbage(), journal)?.facts).toMatchObject({ readTs: 40 });
   });
 
   test('a version that is still read is removed', () => {
@@ -133,9 +139,12 @@ describe('M14 only garbage', () => {
     journal.move(28, 28);
     journal.remove('a', 15);
     journal.read('a', 26, null);
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
     journal.remove('a', 25);
-    expect(judged(onlyGarbage(), journal)?.facts).toMatchObject({ commitTs: 25, safePoint: 28 });
+    expect(firstViolation(onlyGarbage(), journal)?.facts).toMatchObject({
+      commitTs: 25,
+      safePoint: 28,
+    });
   });
 
   test('deletes and rollbacks go with what they hide', () => {
@@ -146,6 +155,6 @@ describe('M14 only garbage', () => {
     journal.rollbackKey('a', 40);
     journal.move(30, 30);
     for (const ts of [15, 27, 25, 40]) journal.remove('a', ts);
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
   });
 });

@@ -9,9 +9,9 @@ import { READER_GOOD_FOR } from '../../tikv/pd/gc-state.ts';
 import { newClock, readClock, setClock, setRate, steadyClock } from '../clock.ts';
 import type { RecordId } from '../record-id.ts';
 import type { RaftPast } from './raft-past.ts';
-import { called, judgeOf, type Finding, type Judge } from './judge.ts';
+import { nodeLabel, judgeOf, type Finding, type Judge } from './judge.ts';
 import type { RecordOf } from './record-of.ts';
-import { isData, type KeyPast, type Told } from './txn-past.ts';
+import { isData, type KeyPast, type EventOfType } from './txn-past.ts';
 import { txnWords } from './txns.ts';
 
 /** Reports are remembered because the network may deliver them late or twice. The oldest is evicted first. */
@@ -108,7 +108,7 @@ export function onlyGarbage(): Judge {
         case 'pd/safe-point-moved':
           return (
             disturbedReader(memory, record as RecordOf<'pd/safe-point-moved'>) ??
-            leftLock(memory, event, past)
+            leftoverLock(memory, event, past)
           );
         case 'mvcc/write-removed': {
           const { region, key } = event;
@@ -165,12 +165,12 @@ function disturbedReader(
   const now = readClock(memory.pdClock, at);
   for (const [client, reader] of memory.readers) {
     if (reader.startTs > safePoint || reader.startTs <= memory.txnSafePoint) continue;
-    const isBlameless = reader.isStalled || at - reader.triedAt < READER_GOOD_FOR;
-    if (isBlameless && now - reader.heardAt >= READER_GOOD_FOR) continue;
+    const isExcusable = reader.isStalled || at - reader.triedAt < READER_GOOD_FOR;
+    if (isExcusable && now - reader.heardAt >= READER_GOOD_FOR) continue;
     return {
       says: phrase('The safe point moves to {safePoint}, and {client} still reads at {startTs}.', {
         safePoint,
-        client: called(client),
+        client: nodeLabel(client),
         startTs: reader.startTs,
       }),
       facts: { safePoint, client, readTs: reader.startTs },
@@ -180,9 +180,9 @@ function disturbedReader(
   return null;
 }
 
-function leftLock(
+function leftoverLock(
   memory: Memory,
-  { txnSafePoint, gcSafePoint }: Told<'pd/safe-point-moved'>,
+  { txnSafePoint, gcSafePoint }: EventOfType<'pd/safe-point-moved'>,
   past: RaftPast,
 ): Finding | null {
   const { keys } = past.txns;
@@ -215,7 +215,7 @@ function leftLock(
 
 /** Reads at or after the safe point must be unaffected. A rollback record may also be removed when a newer one replaces it. */
 function neededVersion(
-  event: Told<'mvcc/write-removed'>,
+  event: EventOfType<'mvcc/write-removed'>,
   { txns: { keys, safePoint } }: RaftPast,
   key: Bytes,
 ): Finding | null {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import {
-  judged,
-  objections,
+  firstViolation,
+  failedJudges,
   judgedJournal,
   type HandJournal,
 } from '../../testing/fixtures/hand-journal.ts';
@@ -27,7 +27,7 @@ describe('S4 epochs', () => {
     changed(journal, 's1', 2);
     changed(journal, 's1', 3);
     changed(journal, 's2', 2);
-    expect(judged(epochMonotonic(), journal)).toBeNull();
+    expect(firstViolation(epochMonotonic(), journal)).toBeNull();
   });
 
   test('a change that was told to nobody may be lost with the power', () => {
@@ -35,14 +35,14 @@ describe('S4 epochs', () => {
     changed(journal, 's1', 2);
     journal.kill('s1');
     journal.start('s1');
-    expect(judged(epochMonotonic(), journal)).toBeNull();
+    expect(firstViolation(epochMonotonic(), journal)).toBeNull();
   });
 
   test('a store goes back while it runs', () => {
     const journal = judgedJournal();
     changed(journal, 's1', 2);
     changed(journal, 's1', 1, 2);
-    expect(judged(epochMonotonic(), journal)?.text).toMatch(/S1.*version 2.*version 1/);
+    expect(firstViolation(epochMonotonic(), journal)?.text).toMatch(/S1.*version 2.*version 1/);
   });
 
   test('a store starts with less than it has told', () => {
@@ -52,7 +52,10 @@ describe('S4 epochs', () => {
     tell(journal, 2, 2);
     journal.kill('s1');
     journal.start('s1', { region: { ...before, epoch: { confVer: 2, version: 9 } } });
-    expect(judged(epochMonotonic(), journal)?.facts).toMatchObject({ before: [2, 3], now: [9, 2] });
+    expect(firstViolation(epochMonotonic(), journal)?.facts).toMatchObject({
+      before: [2, 3],
+      now: [9, 2],
+    });
   });
 });
 
@@ -63,21 +66,21 @@ describe('S6 no zombie', () => {
     journal.start('s1');
     journal.tell(WORLD, { type: 'node/destroyed', node: 's3' });
     journal.start('s3', { peer: 1001 });
-    expect(judged(noZombie(), journal)).toBeNull();
+    expect(firstViolation(noZombie(), journal)).toBeNull();
   });
 
   test('a destroyed peer starts again', () => {
     const journal = judgedJournal();
     journal.tell(WORLD, { type: 'node/destroyed', node: 's3' });
     journal.start('s3');
-    expect(judged(noZombie(), journal)?.text).toMatch(/S3.*103/);
+    expect(firstViolation(noZombie(), journal)?.text).toMatch(/S3.*103/);
   });
 
   test('on another store as well', () => {
     const journal = judgedJournal();
     journal.tell(WORLD, { type: 'node/destroyed', node: 's3' });
     journal.start('s2', { peer: 103 });
-    expect(judged(noZombie(), journal)?.facts).toMatchObject({ node: 's2', peer: 103 });
+    expect(firstViolation(noZombie(), journal)?.facts).toMatchObject({ node: 's2', peer: 103 });
   });
 
   const leave = (journal: HandJournal) => {
@@ -97,7 +100,7 @@ describe('S6 no zombie', () => {
     leave(journal);
     journal.kill('s3');
     journal.start('s3');
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
   });
 
   test('a removed peer starts again', () => {
@@ -105,14 +108,14 @@ describe('S6 no zombie', () => {
     leave(journal)();
     journal.kill('s3');
     journal.start('s3');
-    expect(judged(noZombie(), journal)?.facts).toMatchObject({ node: 's3', peer: 103 });
+    expect(firstViolation(noZombie(), journal)?.facts).toMatchObject({ node: 's3', peer: 103 });
   });
 
   test('a removed peer is created again by a message', () => {
     const journal = judgedJournal();
     leave(journal)();
     journal.create('s3', 103);
-    expect(judged(noZombie(), journal)?.text).toMatch(/S3.*103/);
+    expect(firstViolation(noZombie(), journal)?.text).toMatch(/S3.*103/);
   });
 });
 
@@ -121,33 +124,36 @@ describe('S7 who is who', () => {
     const journal = judgedJournal();
     journal.kill('s3');
     journal.start('s3', { peer: 1001 });
-    expect(judged(peerIdentity(), journal)).toBeNull();
+    expect(firstViolation(peerIdentity(), journal)).toBeNull();
   });
 
   test('one id on two stores', () => {
     const journal = judgedJournal();
     journal.kill('s3');
     journal.start('s3', { peer: 102 });
-    expect(judged(peerIdentity(), journal)?.text).toMatch(/102.*1.*S2.*1.*S3/);
+    expect(firstViolation(peerIdentity(), journal)?.text).toMatch(/102.*1.*S2.*1.*S3/);
   });
 
   test('one id in two Regions', () => {
     const journal = judgedJournal();
     journal.kill('s3');
     journal.start('s3', { region: { ...journal.region, id: 9 } });
-    expect(judged(peerIdentity(), journal)?.facts).toMatchObject({ peer: 103, regions: [1, 9] });
+    expect(firstViolation(peerIdentity(), journal)?.facts).toMatchObject({
+      peer: 103,
+      regions: [1, 9],
+    });
   });
 
   test('a peer starts a second time in one life', () => {
     const journal = judgedJournal();
     journal.start('s3');
-    expect(judged(peerIdentity(), journal)?.text).toMatch(/S3.*103.*1/);
+    expect(firstViolation(peerIdentity(), journal)?.text).toMatch(/S3.*103.*1/);
   });
 
   test('two peers of a Region live on one store', () => {
     const journal = judgedJournal();
     journal.start('s3', { peer: 1001 });
-    expect(judged(peerIdentity(), journal)?.text).toMatch(/S3.*1001.*1.*103/);
+    expect(firstViolation(peerIdentity(), journal)?.text).toMatch(/S3.*1001.*1.*103/);
   });
 
   test('a Region names two peers on one store', () => {
@@ -155,6 +161,6 @@ describe('S7 who is who', () => {
     journal.kill('s3');
     const peers = [...journal.region.peers, { id: 104, storeId: 3, role: 'Learner' as const }];
     journal.start('s3', { region: { ...journal.region, peers } });
-    expect(judged(peerIdentity(), journal)?.text).toMatch(/1.*S3/);
+    expect(firstViolation(peerIdentity(), journal)?.text).toMatch(/1.*S3/);
   });
 });

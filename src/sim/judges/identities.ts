@@ -6,8 +6,8 @@ import { storeNode } from '../../tikv/ids.ts';
 import type { Region, RegionEpoch } from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
 import { partOf } from '../../tikv/raftstore/apply.ts';
-import { MERGE_EVENTS } from './atlas.ts';
-import { called, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
+import { MERGE_EVENTS } from './range-tracker.ts';
+import { nodeLabel, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
 
 type Epochs = Map<number, { readonly epoch: RegionEpoch; readonly by: RecordId }>;
 
@@ -17,7 +17,7 @@ type Epochs = Map<number, { readonly epoch: RegionEpoch; readonly by: RecordId }
  */
 export function epochMonotonic(): Judge {
   const known: Epochs = new Map();
-  const told: Epochs = new Map();
+  const sent: Epochs = new Map();
   return judgeOf({
     id: 'inv:S4',
     name: 'epoch-monotonic',
@@ -29,11 +29,11 @@ export function epochMonotonic(): Judge {
       'raftstore/snapshot-installed',
       'network/sent',
     ],
-    memory: { known, told },
+    memory: { known, told: sent },
     find({ event, id }) {
       if (event.type === 'network/sent') {
         const { message } = event;
-        if (message.type === 'raft') raise(told, message.regionId, message.regionEpoch, id);
+        if (message.type === 'raft') raise(sent, message.regionId, message.regionEpoch, id);
         return null;
       }
       const region =
@@ -43,7 +43,7 @@ export function epochMonotonic(): Judge {
             ? event.to
             : event.region;
       const place = replicaKey(region.id, id.node);
-      const before = (event.type === 'raftstore/peer-started' ? told : known).get(place);
+      const before = (event.type === 'raftstore/peer-started' ? sent : known).get(place);
       known.set(place, { epoch: region.epoch, by: id });
       return before === undefined ? null : wentBack(before, region, id);
     },
@@ -72,7 +72,7 @@ function wentBack(
     says: phrase(
       '{store} went back from version {version}, conf_ver {confVer} of Region {region} to version {epochVersion}, conf_ver {epochConfVer}.',
       {
-        store: called(node),
+        store: nodeLabel(node),
         version,
         confVer,
         region,
@@ -85,7 +85,7 @@ function wentBack(
   };
 }
 
-interface Going {
+interface PendingRemoval {
   readonly peer: PeerId;
   readonly node: NodeId;
   readonly by: RecordId;
@@ -99,8 +99,8 @@ interface Going {
  */
 export function noZombie(): Judge {
   const gone = new Map<PeerId, RecordId>();
-  const memory = { gone, going: [] as readonly Going[] };
-  const leave = (node: NodeId, left: readonly Going[]): void => {
+  const memory = { gone, going: [] as readonly PendingRemoval[] };
+  const leave = (node: NodeId, left: readonly PendingRemoval[]): void => {
     memory.going = memory.going.filter((each) => each.node !== node).concat(left);
   };
   return judgeOf({
@@ -150,7 +150,7 @@ export function noZombie(): Judge {
             );
             return null;
           }
-          const isDone = (each: Going) => each.write !== null && each.write <= write;
+          const isDone = (each: PendingRemoval) => each.write !== null && each.write <= write;
           for (const each of mine) if (isDone(each)) gone.set(each.peer, each.by);
           leave(
             id.node,
@@ -159,16 +159,16 @@ export function noZombie(): Judge {
           return null;
         }
         default: {
-          const death = gone.get(event.peer);
-          if (death === undefined) return null;
+          const removedBy = gone.get(event.peer);
+          if (removedBy === undefined) return null;
           const region = event.type === 'raftstore/peer-started' ? event.region.id : event.region;
           return {
             says: phrase('{store} started peer {peer}, which had been removed.', {
-              store: called(id.node),
+              store: nodeLabel(id.node),
               peer: event.peer,
             }),
             facts: { node: id.node, region, peer: event.peer },
-            witnesses: [death],
+            witnesses: [removedBy],
           };
         }
       }
@@ -176,24 +176,24 @@ export function noZombie(): Judge {
   });
 }
 
-interface Home {
+interface PeerLocation {
   readonly region: RegionId;
   readonly node: NodeId;
   readonly by: RecordId;
 }
 
 export function peerIdentity(): Judge {
-  const homes = new Map<PeerId, Home>();
+  const locations = new Map<PeerId, PeerLocation>();
   return judgeOf({
     id: 'inv:S7',
     name: 'peer-identity',
     reads: ['raftstore/peer-started'],
-    memory: { homes },
+    memory: { homes: locations },
     find({ event, id }, past) {
       const { peer, region } = event;
       const { node } = id;
-      const home = homes.get(peer);
-      if (home === undefined) homes.set(peer, { region: region.id, node, by: id });
+      const home = locations.get(peer);
+      if (home === undefined) locations.set(peer, { region: region.id, node, by: id });
       else if (home.region !== region.id || home.node !== node)
         return {
           says: phrase(
@@ -201,9 +201,9 @@ export function peerIdentity(): Judge {
             {
               peer,
               region: home.region,
-              store: called(home.node),
+              store: nodeLabel(home.node),
               otherRegion: region.id,
-              otherStore: called(node),
+              otherStore: nodeLabel(node),
             },
           ),
           facts: { peer, regions: [home.region, region.id], nodes: [home.node, node] },
@@ -216,13 +216,13 @@ export function peerIdentity(): Judge {
           says:
             other.id === peer
               ? phrase('{store} started peer {peer} of Region {region} twice.', {
-                  store: called(node),
+                  store: nodeLabel(node),
                   peer,
                   region: region.id,
                 })
               : phrase(
                   '{store} started peer {peer} of Region {region} while peer {otherPeer} was running.',
-                  { store: called(node), peer, region: region.id, otherPeer: other.id },
+                  { store: nodeLabel(node), peer, region: region.id, otherPeer: other.id },
                 ),
           facts: { node, region: region.id, peers: [other.id, peer] },
           witnesses: [other.startedBy],
@@ -233,7 +233,7 @@ export function peerIdentity(): Judge {
       return {
         says: phrase('Region {region} has two peers on {store}.', {
           region: region.id,
-          store: called(storeNode(crowded)),
+          store: nodeLabel(storeNode(crowded)),
         }),
         facts: { region: region.id, store: crowded, peers: region.peers.map((each) => each.id) },
         witnesses: [],

@@ -1,11 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { judgedJournal, type HandJournal, type Row } from '../../testing/fixtures/hand-journal.ts';
+import {
+  judgedJournal,
+  type HandJournal,
+  type EntrySpec,
+} from '../../testing/fixtures/hand-journal.ts';
 import { WORLD } from '../record-id.ts';
 import { allJudges, InvariantMonitor } from './invariant-monitor.ts';
 import { RaftPast } from './raft-past.ts';
-import { Indexed } from './indexed.ts';
+import { IndexedLog } from './indexed-log.ts';
 
-const NOOP: Row = [6, 6, ''];
+const NOOP: EntrySpec = [6, 6, ''];
 
 function twoLeaders(): HandJournal {
   const journal = judgedJournal();
@@ -116,7 +120,7 @@ describe('what judges remember', () => {
     for (let i = 0; i < rows.length; i += 10)
       journal.settle(journal.stores, ...rows.slice(i, i + 10));
     const past = remember(journal);
-    const held: (Indexed<unknown> | undefined)[] = [
+    const held: (IndexedLog<unknown> | undefined)[] = [
       past.region(1)?.committed,
       past.region(1)?.applied,
     ];
@@ -127,7 +131,7 @@ describe('what judges remember', () => {
     }
     journal.kill('s2');
     journal.start('s2', { term: 6, vote: 101, commit: 10_000, applied: 9000, log: rows });
-    journal.apply('s2', rows[8995] as Row);
+    journal.apply('s2', rows[8995] as EntrySpec);
     expect(new InvariantMonitor().observe(journal.records)).toEqual([]);
     journal.apply('s3', [9001, 7, 'other=1']);
     expect(new InvariantMonitor().observe(journal.records).map(({ judge }) => judge)).toContain(
@@ -174,7 +178,7 @@ describe('what judges remember', () => {
   });
 
   test('what reaches a new replica while its first snapshot is written is not forgotten', () => {
-    const rows: Row[] = [NOOP, [7, 6, 'a=1'], [8, 6, 'b=1'], [9, 6, 'c=1']];
+    const rows: EntrySpec[] = [NOOP, [7, 6, 'a=1'], [8, 6, 'b=1'], [9, 6, 'c=1']];
     const journal = judgedJournal();
     journal.elect('s1', 6, ['s2', 's3']);
     journal.settle(journal.stores, ...rows);
@@ -229,7 +233,7 @@ describe('what judges remember', () => {
 
 describe('a numbered stretch', () => {
   test('is cut, overwritten, forgotten from the front', () => {
-    const list = new Indexed(5, ['a', 'b', 'c']);
+    const list = new IndexedLog(5, ['a', 'b', 'c']);
     expect([list.base, list.last, list.at(5), list.at(6), list.at(9)]).toEqual([
       5,
       8,
@@ -248,7 +252,7 @@ describe('a numbered stretch', () => {
   });
 
   test('beyond a hole only what comes after it is known', () => {
-    const list = new Indexed(5, ['a']);
+    const list = new IndexedLog(5, ['a']);
     list.put(9, 'z');
     expect([list.base, list.at(9), list.at(6)]).toEqual([8, 'z', undefined]);
     list.dropTo(20);

@@ -15,10 +15,10 @@ import {
   restoreMemory,
   violation as violationOf,
   type Judge,
-  type Memory,
+  type JudgeMemory,
   type Violation,
 } from './judge.ts';
-import { isExcused } from './excuses.ts';
+import { isExempt } from './exemptions.ts';
 import { onlyGarbage } from './garbage.ts';
 import { leaseExclusivity } from './leases.ts';
 import { leaderAppendOnly, leaderCompleteness, logMatching } from './logs.ts';
@@ -26,7 +26,7 @@ import { confConsistency, peerRoles, singleConfChange } from './membership.ts';
 import { mergeHandover } from './merges.ts';
 import { trueCommit, trueFailure } from './outcomes.ts';
 import { onePdLeader, pdMonotonic } from './pd-group.ts';
-import { durableAck, persistBeforeReply } from './promises.ts';
+import { durableAck, persistBeforeReply } from './durability.ts';
 import {
   epochRange,
   keyInRegion,
@@ -114,7 +114,7 @@ export interface InvariantStatus {
 /** The state of all judges, in a form that `structuredClone` can copy. */
 export interface SavedInvariantMonitor {
   readonly past: SavedRaftPast;
-  readonly memories: Readonly<Record<Judge['id'], Memory>>;
+  readonly memories: Readonly<Record<Judge['id'], JudgeMemory>>;
   readonly violations: readonly Violation[];
 }
 
@@ -176,7 +176,7 @@ export class InvariantMonitor {
           const judge = judges[i]!;
           if (this.#violations.size > 0 && this.#violations.has(judge)) continue;
           const finding = judge.find(record, this.#past);
-          if (finding === null || isExcused(finding, this.#past.txns)) continue;
+          if (finding === null || isExempt(finding, this.#past.txns)) continue;
           const violation = violationOf(judge, record, finding);
           this.#violations.set(judge, violation);
           found.push(violation);

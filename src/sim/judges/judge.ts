@@ -7,7 +7,7 @@ import { nodeRank, type Micros, type NodeId, type RegionId } from '../../tikv/id
 import type { Region } from '../../tikv/raftstore/region.ts';
 import type { JournalRecord } from '../record.ts';
 import type { RecordId } from '../record-id.ts';
-import type { Loss } from './losses.ts';
+import type { DataLoss } from './losses.ts';
 import type { RaftPast } from './raft-past.ts';
 import type { EventType, RecordOf } from './record-of.ts';
 
@@ -21,12 +21,12 @@ export interface Judge {
   /** Skips appends, heartbeats and their responses, which are 90% of all messages, and the Raft engine's writes. */
   readonly skipsReplication?: true;
   /** The judge's own state in addition to `past`, made of plain data, maps and sets. */
-  readonly memory?: Memory;
+  readonly memory?: JudgeMemory;
   /**
    * Called when unsafe recovery rolls these keys back to this Region, so later events may now happen differently.
    * `losses` is empty if the survivor had everything.
    */
-  readonly forget?: (region: Region, losses: readonly Loss[]) => void;
+  readonly forget?: (region: Region, losses: readonly DataLoss[]) => void;
   /**
    * Returns null if nothing is wrong. `past` covers everything before this record, because the monitor adds the record
    * only after all judges have seen it. A judge may have its own memory, so each serves one journal.
@@ -34,10 +34,10 @@ export interface Judge {
   readonly find: (record: JournalRecord, past: RaftPast) => Finding | null;
 }
 
-export type Memory = Record<string, unknown>;
+export type JudgeMemory = Record<string, unknown>;
 
 /** Restores a judge's saved state. Maps and sets are refilled in place, because the judge holds references to them. */
-export function restoreMemory(memory: Memory, saved: Memory): void {
+export function restoreMemory(memory: JudgeMemory, saved: JudgeMemory): void {
   for (const [name, was] of Object.entries(saved)) {
     const own = memory[name];
     if (own instanceof Map && was instanceof Map) {
@@ -93,7 +93,7 @@ export function judgeOf<T extends EventType>(parts: {
   readonly name: string;
   readonly reads: readonly T[];
   readonly skipsReplication?: true;
-  readonly memory?: Memory;
+  readonly memory?: JudgeMemory;
   readonly forget?: Judge['forget'];
   readonly find: (record: RecordOf<T>, past: RaftPast) => Finding | null;
 }): Judge {
@@ -102,7 +102,8 @@ export function judgeOf<T extends EventType>(parts: {
 }
 
 /** Formats a node id for display, such as S2. */
-export const called = (node: string): string => (node.startsWith('c') ? node : node.toUpperCase());
+export const nodeLabel = (node: string): string =>
+  node.startsWith('c') ? node : node.toUpperCase();
 
 /** A map key for a Region's replica on a store. A number is much faster to look up than a concatenated string. */
 export const replicaKey = (region: RegionId, node: NodeId): number =>

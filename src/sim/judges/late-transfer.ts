@@ -7,7 +7,7 @@ import type { NodeId } from '../../tikv/ids.ts';
 import { CAMPAIGN_TRANSFER } from '../../tikv/raft/campaign.ts';
 import type { RecordId } from '../record-id.ts';
 import type { RaftPast } from './raft-past.ts';
-import { called, replicaKey, type Finding } from './judge.ts';
+import { nodeLabel, replicaKey, type Finding } from './judge.ts';
 import type { PeerPast } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';
 
@@ -64,7 +64,7 @@ export function withLateTransfer(
   return {
     says: phrase(
       '{finding} {store} had given up a leadership transfer, but its MsgTimeoutNow still made {otherStore} start an election. This is a known bug of raft-rs (#234), which Loom keeps.',
-      { finding: finding.says, store: called(holder.node), otherStore: called(obeyed.node) },
+      { finding: finding.says, store: nodeLabel(holder.node), otherStore: nodeLabel(obeyed.node) },
     ),
     facts: { ...finding.facts, lateTimeoutNow: true },
     witnesses: [...finding.witnesses, abandoned, obeyed.by],

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import {
-  judged,
+  firstViolation,
   NOOP,
-  settled,
-  objections,
+  settledJournal,
+  failedJudges,
   judgedJournal,
   type HandJournal,
 } from '../../testing/fixtures/hand-journal.ts';
@@ -16,7 +16,7 @@ const SECOND = 1_000_000;
 const USED = { 'client.lease-reads': true };
 
 /** S1 leads term 6 and has applied its first entry. */
-const led = (settings: SettingChanges = USED): HandJournal => settled([NOOP], settings);
+const led = (settings: SettingChanges = USED): HandJournal => settledJournal([NOOP], settings);
 
 const lease = (journal: HandJournal, node: string, until: number | null, state = 'valid') =>
   journal.tell(node, {
@@ -46,7 +46,7 @@ describe('R14 leases', () => {
     serve(journal, 's1', 'local');
     journal.at += SECOND;
     journal.elect('s2', 7, ['s3'], 6);
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
   });
 
   test('a lease that is suspect, given up or lost with the power binds nobody', () => {
@@ -59,7 +59,7 @@ describe('R14 leases', () => {
       lease(journal, 's1', journal.at + SECOND);
       end(journal);
       journal.lead('s2', 7, 6);
-      expect(judged(leaseExclusivity(), journal)).toBeNull();
+      expect(firstViolation(leaseExclusivity(), journal)).toBeNull();
     }
   });
 
@@ -68,21 +68,21 @@ describe('R14 leases', () => {
     journal.elect('s1', 6, ['s2', 's3']);
     lease(journal, 's1', journal.at + SECOND);
     journal.elect('s2', 7, ['s3']);
-    expect(judged(leaseExclusivity(), journal)).toBeNull();
+    expect(firstViolation(leaseExclusivity(), journal)).toBeNull();
   });
 
   test('an old round is confirmed late: that lease has run out already', () => {
     const journal = led();
     journal.elect('s2', 7, ['s3'], 6);
     lease(journal, 's1', journal.at - 1);
-    expect(judged(leaseExclusivity(), journal)).toBeNull();
+    expect(firstViolation(leaseExclusivity(), journal)).toBeNull();
   });
 
   test('a read by read index needs no lease', () => {
     const journal = led();
     journal.elect('s2', 7, ['s3'], 6);
     serve(journal, 's1', 'read-index');
-    expect(judged(leaseExclusivity(), journal)).toBeNull();
+    expect(firstViolation(leaseExclusivity(), journal)).toBeNull();
   });
 
   test('a later leader that is dead again does no harm', () => {
@@ -90,16 +90,16 @@ describe('R14 leases', () => {
     journal.elect('s2', 7, ['s3'], 6);
     journal.kill('s2');
     serve(journal, 's1', 'local');
-    expect(judged(leaseExclusivity(), journal)).toBeNull();
+    expect(firstViolation(leaseExclusivity(), journal)).toBeNull();
   });
 
   test('nobody reads from leases', () => {
     const journal = led({});
     lease(journal, 's1', journal.at + SECOND);
     journal.elect('s2', 7, ['s3'], 6);
-    expect(judged(leaseExclusivity(), journal)).toBeNull();
+    expect(firstViolation(leaseExclusivity(), journal)).toBeNull();
     serve(journal, 's1', 'local');
-    expect(judged(leaseExclusivity(), journal)).not.toBeNull();
+    expect(firstViolation(leaseExclusivity(), journal)).not.toBeNull();
   });
 
   test('reads from leases are switched on', () => {
@@ -111,14 +111,14 @@ describe('R14 leases', () => {
     });
     lease(journal, 's1', journal.at + SECOND);
     journal.elect('s2', 7, ['s3'], 6);
-    expect(judged(leaseExclusivity(), journal)).not.toBeNull();
+    expect(firstViolation(leaseExclusivity(), journal)).not.toBeNull();
   });
 
   test('the next leader comes while the lease is good', () => {
     const journal = led();
     lease(journal, 's1', journal.at + SECOND);
     journal.elect('s2', 7, ['s3'], 6);
-    expect(judged(leaseExclusivity(), journal)).toMatchObject({
+    expect(firstViolation(leaseExclusivity(), journal)).toMatchObject({
       text: expect.stringMatching(/S1.*6.*S2.*7/) as string,
       facts: { holder: 's1', term: 6, leader: 's2', leaderTerm: 7 },
     });
@@ -131,14 +131,14 @@ describe('R14 leases', () => {
     clock(journal, 's1', -SECOND);
     journal.at += SECOND;
     journal.elect('s2', 7, ['s3'], 6);
-    expect(judged(leaseExclusivity(), journal)).not.toBeNull();
+    expect(firstViolation(leaseExclusivity(), journal)).not.toBeNull();
   });
 
   test('a lease is renewed behind the back of a later leader', () => {
     const journal = led();
     journal.elect('s2', 7, ['s3'], 6);
     lease(journal, 's1', journal.at + SECOND);
-    expect(judged(leaseExclusivity(), journal)?.facts).toMatchObject({
+    expect(firstViolation(leaseExclusivity(), journal)?.facts).toMatchObject({
       holder: 's1',
       leader: 's2',
     });
@@ -148,12 +148,14 @@ describe('R14 leases', () => {
     const journal = led();
     journal.elect('s2', 7, ['s3'], 6);
     serve(journal, 's1', 'local');
-    expect(judged(leaseExclusivity(), journal)?.text).toContain('S2 is the leader in term 7');
+    expect(firstViolation(leaseExclusivity(), journal)?.text).toContain(
+      'S2 is the leader in term 7',
+    );
   });
 
   test('a follower has no lease', () => {
     const journal = led();
     serve(journal, 's3', 'local');
-    expect(judged(leaseExclusivity(), journal)?.text).toContain('not the leader');
+    expect(firstViolation(leaseExclusivity(), journal)?.text).toContain('not the leader');
   });
 });

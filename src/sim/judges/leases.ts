@@ -3,10 +3,10 @@
 import { phrase } from '../../base/phrase.ts';
 import { SETTINGS } from '../../tikv/config.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
-import { newClock, readClock, setClock, type Clock } from '../clock.ts';
+import { newClock, readClock, setClock, type NodeClock } from '../clock.ts';
 import type { RecordId } from '../record-id.ts';
 import type { RaftPast } from './raft-past.ts';
-import { called, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
+import { nodeLabel, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
 import {
   noteTransfer,
   TRANSFER_EVENTS,
@@ -31,7 +31,7 @@ interface Lease {
  * only a read that is actually served from a lease counts.
  */
 export function leaseExclusivity(): Judge {
-  const clocks = new Map<NodeId, Clock>();
+  const clocks = new Map<NodeId, NodeClock>();
   const leases = new Map<number, Lease>();
   const transfers: Transfers = new Map();
   const memory = { clocks, leases, transfers, isUsed: SETTINGS[LEASE_READS].teach };
@@ -87,19 +87,21 @@ export function leaseExclusivity(): Judge {
           const peer = past.peer(region, node);
           return peer === undefined || held(peer, at) === null
             ? null
-            : overtaken(peer, past, transfers);
+            : newerLeaderFinding(peer, past, transfers);
         }
         case 'raft/became-leader': {
           const { region, term } = event;
           for (const peer of past.region(region)?.peers ?? []) {
             if (peer.node === node || peer.term >= term) continue;
             const lease = held(peer, at);
-            if (lease !== null) return beside(peer, { node, term, by: lease.by }, transfers);
+            if (lease !== null) return leaseConflict(peer, { node, term, by: lease.by }, transfers);
           }
           return null;
         }
         case 'raftstore/read-served':
-          return event.path === 'local' ? servedAlone(event.region, node, past, transfers) : null;
+          return event.path === 'local'
+            ? localReadFinding(event.region, node, past, transfers)
+            : null;
         default:
           noteTransfer(transfers, record as RecordOf<typeof event.type>, past);
           return null;
@@ -108,7 +110,7 @@ export function leaseExclusivity(): Judge {
   });
 }
 
-function servedAlone(
+function localReadFinding(
   region: RegionId,
   node: NodeId,
   past: RaftPast,
@@ -116,10 +118,10 @@ function servedAlone(
 ): Finding | null {
   const reader = past.peer(region, node);
   if (reader === undefined) return null;
-  if (reader.role === 'Leader') return overtaken(reader, past, transfers);
+  if (reader.role === 'Leader') return newerLeaderFinding(reader, past, transfers);
   return {
     says: phrase('{store} answered a read from its lease, but is not the leader.', {
-      store: called(node),
+      store: nodeLabel(node),
     }),
     facts: { node, region, term: reader.term },
     witnesses: [],
@@ -127,11 +129,15 @@ function servedAlone(
 }
 
 /** Reports a leader whose term is later than the lease holder's. */
-function overtaken(holder: PeerPast, past: RaftPast, transfers: Transfers): Finding | null {
+function newerLeaderFinding(
+  holder: PeerPast,
+  past: RaftPast,
+  transfers: Transfers,
+): Finding | null {
   const region = past.region(holder.region);
   for (const other of region?.peers ?? []) {
     if (!other.alive || other.role !== 'Leader' || other.term <= holder.term) continue;
-    return beside(
+    return leaseConflict(
       holder,
       {
         node: other.node,
@@ -144,7 +150,7 @@ function overtaken(holder: PeerPast, past: RaftPast, transfers: Transfers): Find
   return null;
 }
 
-function beside(
+function leaseConflict(
   holder: PeerPast,
   leader: { readonly node: NodeId; readonly term: number; readonly by: RecordId | null },
   transfers: Transfers,
@@ -153,9 +159,9 @@ function beside(
     says: phrase(
       '{store} has a valid lease in term {term}, while {otherStore} is the leader in term {leaderTerm}.',
       {
-        store: called(holder.node),
+        store: nodeLabel(holder.node),
         term: holder.term,
-        otherStore: called(leader.node),
+        otherStore: nodeLabel(leader.node),
         leaderTerm: leader.term,
       },
     ),

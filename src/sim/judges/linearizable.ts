@@ -13,7 +13,7 @@ import { englishOf, phrase, type Phrase } from '../../base/phrase.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { finishSteps, type Steps } from '../../base/steps.ts';
 import { printable } from '../../base/printable.ts';
-import { Foresight } from './foresight.ts';
+import { Lookahead } from './lookahead.ts';
 import type { OperationEntry } from './operation-history.ts';
 import { RangeOperations } from './range-operations.ts';
 import {
@@ -22,8 +22,8 @@ import {
   registerOps,
   scannedValue,
   type RegisterOp,
-  type Step,
-  type Value,
+  type RegisterStep,
+  type RegisterValue,
 } from './register.ts';
 
 export type LinearizabilityVerdict =
@@ -34,7 +34,7 @@ export type LinearizabilityVerdict =
       /** The operation whose result no order explains. */
       readonly entry: OperationEntry;
       /** The values that the key could have held while that operation ran. Null means no value. */
-      readonly possible: readonly Value[];
+      readonly possible: readonly RegisterValue[];
       /** Always English. */
       readonly text: string;
       /** The same sentence in a form that the page can translate. */
@@ -46,7 +46,7 @@ export type LinearizabilityVerdict =
 /** The maximum number of simultaneous states before the search gives up. */
 const STATES_MAX = 100_000;
 
-export interface CheckOptions {
+export interface LinearizabilityOptions {
   /** If false, keys may have held any value before the operation history began. */
   readonly fromEmpty?: boolean;
 }
@@ -54,12 +54,12 @@ export interface CheckOptions {
 /** Checks every key that the operation history names, in order. */
 export const checkLinearizable = (
   operationHistory: readonly OperationEntry[],
-  options: CheckOptions = {},
+  options: LinearizabilityOptions = {},
 ): LinearizabilityVerdict => finishSteps(checkLinearizableInSteps(operationHistory, options));
 
 export function* checkLinearizableInSteps(
   operationHistory: readonly OperationEntry[],
-  { fromEmpty = true }: CheckOptions,
+  { fromEmpty = true }: LinearizabilityOptions,
 ): Steps<LinearizabilityVerdict> {
   const byKey = yield* entriesByKey(operationHistory);
   const ranges = new RangeOperations(operationHistory.filter((entry) => 'to' in entry));
@@ -83,15 +83,15 @@ export function* checkLinearizableInSteps(
 }
 
 /** Lists a register's possible initial values. Only values that a client has seen matter. */
-function anyOf(ops: readonly RegisterOp[]): Value[] {
-  const values = new Set<Value>([null]);
+function anyOf(ops: readonly RegisterOp[]): RegisterValue[] {
+  const values = new Set<RegisterValue>([null]);
   for (const { step } of ops) if (step.needs !== undefined) values.add(step.needs);
   return [...values];
 }
 
 /** One possible state: the value, and the running operations that have taken effect, in ascending order. */
 interface State {
-  readonly value: Value;
+  readonly value: RegisterValue;
   readonly done: readonly number[];
 }
 
@@ -101,10 +101,16 @@ interface Moment {
   readonly ends: boolean;
 }
 
-type Found = null | 'too-many' | { readonly op: RegisterOp; readonly possible: Value[] };
+type SearchResult =
+  | null
+  | 'too-many'
+  | { readonly op: RegisterOp; readonly possible: RegisterValue[] };
 
 /** A search with lookahead decides quickly, but may fail before it reaches the operation that is to blame. */
-function* checkRegister(ops: readonly RegisterOp[], initial: readonly Value[]): Steps<Found> {
+function* checkRegister(
+  ops: readonly RegisterOp[],
+  initial: readonly RegisterValue[],
+): Steps<SearchResult> {
   const decided = yield* searchOrders(ops, initial, Infinity);
   if (decided === null || decided === 'too-many') return decided;
   const blamed = yield* searchOrders(ops, initial, null);
@@ -112,9 +118,12 @@ function* checkRegister(ops: readonly RegisterOp[], initial: readonly Value[]): 
 }
 
 /** Finds the first end that no order explains, as the nearest horizon at which the search fails. */
-function* bisect(ops: readonly RegisterOp[], initial: readonly Value[]): Steps<Found> {
+function* bisect(
+  ops: readonly RegisterOp[],
+  initial: readonly RegisterValue[],
+): Steps<SearchResult> {
   let ends = ascending(ops.flatMap(({ end }) => end ?? []));
-  let first: Found = 'too-many';
+  let first: SearchResult = 'too-many';
   while (ends.length > 0) {
     const middle = ends.length >> 1;
     const horizon = ends[middle]!;
@@ -129,9 +138,9 @@ function* bisect(ops: readonly RegisterOp[], initial: readonly Value[]): Steps<F
 /** With a horizon, the search looks ahead as far as that moment, and stops there. */
 function* searchOrders(
   ops: readonly RegisterOp[],
-  initial: readonly Value[],
+  initial: readonly RegisterValue[],
   horizon: number | null,
-): Steps<Found> {
+): Steps<SearchResult> {
   const moments: Moment[] = [];
   for (const [op, { call, end }] of ops.entries()) {
     moments.push({ at: call, op, ends: false });
@@ -139,7 +148,7 @@ function* searchOrders(
   }
   // A call and an end at the same moment count as overlapping.
   moments.sort((a, b) => a.at - b.at || Number(a.ends) - Number(b.ends) || a.op - b.op);
-  const search = new Search(ops, initial, horizon === null ? null : new Foresight(ops, horizon));
+  const search = new Search(ops, initial, horizon === null ? null : new Lookahead(ops, horizon));
   for (const { at, op, ends } of moments) {
     if (horizon !== null && at > horizon) break;
     if (!ends) {
@@ -155,16 +164,20 @@ function* searchOrders(
 
 class Search {
   readonly #ops: readonly RegisterOp[];
-  readonly #uses: ReadonlyMap<Value, number>;
-  readonly #foresight: Foresight | null;
+  readonly #uses: ReadonlyMap<RegisterValue, number>;
+  readonly #foresight: Lookahead | null;
   readonly #running = new Set<number>();
   #states = new Map<string, State>();
   /** The time of the end that is being processed. */
   #now = 0;
 
-  constructor(ops: readonly RegisterOp[], initial: readonly Value[], foresight: Foresight | null) {
+  constructor(
+    ops: readonly RegisterOp[],
+    initial: readonly RegisterValue[],
+    lookahead: Lookahead | null,
+  ) {
     this.#ops = ops;
-    this.#foresight = foresight;
+    this.#foresight = lookahead;
     this.#uses = lastUses(ops);
     for (const [i, value] of initial.entries()) this.#states.set(`${i}`, { value, done: [] });
   }
@@ -174,7 +187,7 @@ class Search {
   }
 
   /** Requires the operation to have taken effect by now. Returns null if it can, or else the key's possible values. */
-  *end(op: number): Steps<null | 'too-many' | Value[]> {
+  *end(op: number): Steps<null | 'too-many' | RegisterValue[]> {
     this.#now = this.#op(op).end ?? this.#now;
     this.#retire();
     const next = new Map<string, State>();
@@ -211,7 +224,7 @@ class Search {
   }
 
   /** Whether an operation that has not ended yet could still have seen this value. */
-  #isUsed(value: Value): boolean {
+  #isUsed(value: RegisterValue): boolean {
     return (this.#uses.get(value) ?? -1) >= this.#now;
   }
 
@@ -262,7 +275,7 @@ class Search {
     return !this.#hasTwin(done, op);
   }
 
-  #isWanted(value: Value, done: readonly number[], by: number): boolean {
+  #isWanted(value: RegisterValue, done: readonly number[], by: number): boolean {
     for (const op of this.#running)
       if (op !== by && this.#op(op).step.needs === value && !done.includes(op)) return true;
     return false;
@@ -273,9 +286,10 @@ class Search {
     const { step, end } = this.#op(op);
     for (const other of this.#running) {
       if (other === op || done.includes(other)) continue;
-      const twin = this.#op(other);
-      if (twin.step.sets !== step.sets || twin.step.needs !== step.needs) continue;
-      if (twin.end === end ? other < op : (twin.end ?? Infinity) < (end ?? Infinity)) return true;
+      const duplicate = this.#op(other);
+      if (duplicate.step.sets !== step.sets || duplicate.step.needs !== step.needs) continue;
+      if (duplicate.end === end ? other < op : (duplicate.end ?? Infinity) < (end ?? Infinity))
+        return true;
     }
     return false;
   }
@@ -298,8 +312,8 @@ class Search {
   }
 
   /** Returns the values of these states, and those that the running operations could write. */
-  #possible(states: Iterable<State>): Value[] {
-    const values = new Set<Value>();
+  #possible(states: Iterable<State>): RegisterValue[] {
+    const values = new Set<RegisterValue>();
     for (const { value, done } of states) {
       values.add(value);
       for (const op of this.#running) {
@@ -314,16 +328,16 @@ class Search {
 
 const ascending = (numbers: number[]): number[] => numbers.toSorted((a, b) => a - b);
 
-const allows = ({ needs, refuses }: Step, value: Value): boolean =>
+const allows = ({ needs, refuses }: RegisterStep, value: RegisterValue): boolean =>
   (needs === undefined || needs === value) && (refuses === undefined || refuses !== value);
 
-const shown = (value: Value): Phrase | string =>
+const shown = (value: RegisterValue): Phrase | string =>
   value === null ? phrase('nothing (context: no value)') : `"${printable(value)}"`;
 
 const either = (one: Phrase | string, other: Phrase | string): Phrase =>
   phrase('{one} or {other}', { one, other });
 
-function explain(key: Bytes, { entry }: RegisterOp, possible: readonly Value[]): Phrase {
+function explain(key: Bytes, { entry }: RegisterOp, possible: readonly RegisterValue[]): Phrase {
   const { client } = entry;
   const [first = '', ...rest] = possible.map(shown);
   const values = rest.reduce(either, first);

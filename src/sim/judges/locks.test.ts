@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { judged, objections } from '../../testing/fixtures/hand-journal.ts';
+import { firstViolation, failedJudges } from '../../testing/fixtures/hand-journal.ts';
 import { TxnJournal } from '../../testing/fixtures/txn-journal.ts';
 import { noLostLock, noOrphanLock, oneLock, pessimisticLock } from './locks.ts';
 
@@ -7,9 +7,9 @@ test('M1 one lock', () => {
   const journal = new TxnJournal();
   const first = journal.lock('a', 10);
   journal.lock('a', 10, { minCommitTs: 30 });
-  expect(judged(oneLock(), journal)).toBeNull();
+  expect(firstViolation(oneLock(), journal)).toBeNull();
   journal.lock('a', 20);
-  const found = judged(oneLock(), journal);
+  const found = firstViolation(oneLock(), journal);
   expect(found?.text).toMatch(/T20.*T10/);
   expect(found?.witnesses[1]?.node).toBe(first.node);
 });
@@ -22,9 +22,9 @@ test('M1 forgets a replayed lock if another store starts beyond that entry', () 
   journal.lock('a', 10);
   journal.start('s2', { commit: 9, lastIndex: 9 });
   journal.lock('a', 20, {}, 's2');
-  expect(judged(oneLock(), journal)).toBeNull();
+  expect(firstViolation(oneLock(), journal)).toBeNull();
   journal.lock('a', 30, {}, 's2');
-  expect(judged(oneLock(), journal)?.text).toMatch(/T30.*T20/);
+  expect(firstViolation(oneLock(), journal)?.text).toMatch(/T30.*T20/);
 });
 
 describe('M2 no lost lock', () => {
@@ -32,7 +32,7 @@ describe('M2 no lost lock', () => {
     const journal = new TxnJournal();
     const lock = journal.lock('a', 10);
     journal.unlock('a');
-    const found = judged(noLostLock(), journal);
+    const found = firstViolation(noLostLock(), journal);
     expect(found?.text).toMatch(/T10/);
     expect(found?.witnesses[1]).toEqual(lock);
   });
@@ -44,7 +44,7 @@ describe('M2 no lost lock', () => {
     journal.put('b', [5, 10]);
     journal.lock('b', 10);
     journal.unlock('b');
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
   });
 });
 
@@ -53,9 +53,9 @@ test('M11 pessimistic lock', () => {
   journal.beginTxn(10, 'mine');
   journal.lock('a', 10, { lockType: 'Pessimistic', forUpdateTs: 12 });
   journal.write('a', [15, 15], { writeType: 'Rollback' });
-  expect(judged(pessimisticLock(), journal)).toBeNull();
+  expect(firstViolation(pessimisticLock(), journal)).toBeNull();
   journal.write('a', [15, 20]);
-  expect(judged(pessimisticLock(), journal)?.text).toMatch(/T15.*c1’s transaction mine/);
+  expect(firstViolation(pessimisticLock(), journal)?.text).toMatch(/T15.*c1’s transaction mine/);
 });
 
 describe('M13 no orphan lock', () => {
@@ -70,7 +70,7 @@ describe('M13 no orphan lock', () => {
       verdicts: [],
     });
     journal.lock('a', 10);
-    expect(judged(noOrphanLock(), journal)?.text).toMatch(/T10/);
+    expect(firstViolation(noOrphanLock(), journal)?.text).toMatch(/T10/);
   });
 
   test('a writer meets a lock again and again, and its transaction is over', () => {
@@ -87,8 +87,8 @@ describe('M13 no orphan lock', () => {
         commitTs: null,
       });
     for (let i = 0; i < 3; i++) settle();
-    expect(judged(noOrphanLock(), journal)).toBeNull();
+    expect(firstViolation(noOrphanLock(), journal)).toBeNull();
     settle();
-    expect(judged(noOrphanLock(), journal)?.text).toMatch(/c2.*T10/);
+    expect(firstViolation(noOrphanLock(), journal)?.text).toMatch(/c2.*T10/);
   });
 });

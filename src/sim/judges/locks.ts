@@ -3,7 +3,7 @@
 import { phrase } from '../../base/phrase.ts';
 import { printable } from '../../base/printable.ts';
 import { tsOf } from '../../tikv/mvcc/timestamp.ts';
-import { called, judgeOf, type Judge } from './judge.ts';
+import { nodeLabel, judgeOf, type Judge } from './judge.ts';
 import { isData } from './txn-past.ts';
 import { judgeOfWrites, txnWords } from './txns.ts';
 
@@ -106,7 +106,7 @@ export function noOrphanLock(): Judge {
         return {
           says: phrase(
             '{store} meets the lock of {txn} on {key} again and again, and knows that the transaction is over.',
-            { store: called(id.node), txn: txnWords(past, event.lockTs), key: printable(key) },
+            { store: nodeLabel(id.node), txn: txnWords(past, event.lockTs), key: printable(key) },
           ),
           facts: { key, startTs: event.lockTs, status: event.status, times },
           witnesses: [keys.get(key)?.lock?.by],

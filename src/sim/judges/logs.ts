@@ -1,9 +1,9 @@
 // Checks invariants R2, R3 and R4: Raft's Leader Append-Only, Log Matching and Leader Completeness properties.
 
 import { phrase } from '../../base/phrase.ts';
-import type { RaftPast, Leadership, RegionPast } from './raft-past.ts';
-import { called, judgeOf, type Finding, type Judge } from './judge.ts';
-import { sameEntry, type Entry, type PeerPast } from './peer-past.ts';
+import type { RaftPast, ElectedLeader, RegionPast } from './raft-past.ts';
+import { nodeLabel, judgeOf, type Finding, type Judge } from './judge.ts';
+import { sameEntry, type TrackedEntry, type PeerPast } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';
 
 export const leaderAppendOnly = (): Judge =>
@@ -23,11 +23,11 @@ export const leaderAppendOnly = (): Judge =>
           event.type === 'raft/appended'
             ? phrase(
                 '{store} is the leader in term {term}, but replaced entry {from} of its own log.',
-                { store: called(id.node), term, from },
+                { store: nodeLabel(id.node), term, from },
               )
             : phrase(
                 '{store} is the leader in term {term}, but deleted entry {from} of its own log.',
-                { store: called(id.node), term, from },
+                { store: nodeLabel(id.node), term, from },
               ),
         facts: { node: id.node, region, term, from, lastIndex: peer.log.last },
         witnesses: [past.region(region)?.leaders.get(term)?.by, peer.log.at(from)?.by],
@@ -82,8 +82,8 @@ function mismatch(region: RegionPast, node: string, mine: Link): Finding | null 
     if (isLinked || theirs.digest !== mine.digest)
       return {
         says: phrase('{store} and {otherStore} have different entries {index} of term {term}.', {
-          store: called(node),
-          otherStore: called(other.node),
+          store: nodeLabel(node),
+          otherStore: nodeLabel(other.node),
           index,
           term,
         }),
@@ -97,9 +97,9 @@ function mismatch(region: RegionPast, node: string, mine: Link): Finding | null 
           index,
           term,
           previous,
-          store: called(node),
+          store: nodeLabel(node),
           beforeTerm: before.term,
-          otherStore: called(other.node),
+          otherStore: nodeLabel(other.node),
         },
       ),
       facts: { ...facts, previous: [previous, before.term] },
@@ -143,18 +143,18 @@ function electedWithout(
 
 function incomplete(
   region: number,
-  leader: Pick<Leadership, 'term' | 'node'>,
+  leader: Pick<ElectedLeader, 'term' | 'node'>,
   of: {
     index: number;
-    known: { entry: Entry; term: number; by: Entry['by'] };
-    mine: Entry | undefined;
+    known: { entry: TrackedEntry; term: number; by: TrackedEntry['by'] };
+    mine: TrackedEntry | undefined;
   },
 ): Finding {
   const { index, known, mine } = of;
   const lacks = phrase(
     '{store} is the leader in term {term}, but lacks entry {index} of term {entryTerm}, which was committed in term {knownTerm}.',
     {
-      store: called(leader.node),
+      store: nodeLabel(leader.node),
       term: leader.term,
       index,
       entryTerm: known.entry.term,
@@ -201,7 +201,7 @@ function committedBehind(
 }
 
 /** Whether this leader's log lacked the entry. Null if it had the entry, or if that is no longer known. */
-function lacks(region: RegionPast, leader: Leadership, entry: Entry): true | null {
+function lacks(region: RegionPast, leader: ElectedLeader, entry: TrackedEntry): true | null {
   if (leader.lastIndex < entry.index) return true;
   const peer = region.peerOn(leader.node);
   if (!leadsStill(peer, leader.term)) return null;

@@ -11,7 +11,7 @@ import type { RecordOf } from './record-of.ts';
 import { newSurvivingKeys, noteReplicas, type SurvivingKeys } from './surviving-keys.ts';
 
 /** Everything that was applied to the keys of `region` after record `since` and before record `until` is gone. */
-export interface Loss {
+export interface DataLoss {
   readonly region: Region;
   readonly since: number;
   readonly until: number;
@@ -23,11 +23,11 @@ export interface Loss {
   readonly isExact: boolean;
 }
 
-export const isLostKey = (loss: Loss, space: KeySpace, key: Bytes): boolean =>
+export const isLostKey = (loss: DataLoss, space: KeySpace, key: Bytes): boolean =>
   regionHolds(loss.region, boundOf(space, key));
 
 /** The term and the record of each entry's first application, from entry `base` on. */
-interface Firsts {
+interface FirstApplies {
   base: number;
   readonly terms: number[];
   readonly records: number[];
@@ -43,7 +43,7 @@ interface Firsts {
 
 /** Plain data, so that a structured clone can copy it. */
 export interface AppliedOrder {
-  readonly regions: Map<RegionId, Firsts>;
+  readonly regions: Map<RegionId, FirstApplies>;
   readonly keys: SurvivingKeys;
 }
 
@@ -52,7 +52,7 @@ export const newAppliedOrder = (): AppliedOrder => ({
   keys: newSurvivingKeys(),
 });
 
-const firstsFrom = (base: number, record: number): Firsts => ({
+const firstsFrom = (base: number, record: number): FirstApplies => ({
   base,
   terms: [0],
   records: [record],
@@ -63,7 +63,7 @@ const firstsFrom = (base: number, record: number): Firsts => ({
 });
 
 /** The number of entries tracked per Region, which grows to twice this before being trimmed. */
-const KEPT = 2048;
+const ENTRIES_KEPT = 2048;
 
 export function noteApplied(
   order: AppliedOrder,
@@ -73,16 +73,16 @@ export function noteApplied(
   if (firsts === undefined || event.index !== firsts.base + firsts.terms.length) return;
   firsts.terms.push(event.term);
   firsts.records.push(n);
-  if (firsts.terms.length < 2 * KEPT) return;
-  firsts.base += KEPT;
-  firsts.terms.splice(0, KEPT);
-  firsts.records.splice(0, KEPT);
+  if (firsts.terms.length < 2 * ENTRIES_KEPT) return;
+  firsts.base += ENTRIES_KEPT;
+  firsts.terms.splice(0, ENTRIES_KEPT);
+  firsts.records.splice(0, ENTRIES_KEPT);
   firsts.shapes = firsts.shapes.filter(({ index }) => index > firsts.base);
   firsts.merges = firsts.merges.filter(({ index }) => index > firsts.base);
 }
 
 /** A replica has what was first applied to the keys of `range` up to record `upTo`, and nothing later. */
-export interface Holding {
+export interface ReplicaContents {
   readonly range: Region;
   readonly upTo: number;
   /** Whether the Region has advanced further or was merged away. */
@@ -90,10 +90,10 @@ export interface Holding {
 }
 
 /** Returns null for a replica that has no data, was abandoned by a recovery, or has applied lost entries. */
-export function holdingOf(
+export function replicaContentsOf(
   { regions, keys }: AppliedOrder,
   { region, node, applied }: { region: RegionId; node: NodeId; applied: number },
-): Holding | null {
+): ReplicaContents | null {
   const range = keys.replicas.get(node)?.get(region);
   const firsts = regions.get(region);
   if (range === undefined || firsts === undefined) return null;
@@ -106,7 +106,7 @@ export function holdingOf(
 }
 
 /** Processes any record except `raftstore/applied`, and returns the losses that it causes. */
-export function noteLosses(order: AppliedOrder, record: JournalRecord): readonly Loss[] {
+export function noteLosses(order: AppliedOrder, record: JournalRecord): readonly DataLoss[] {
   const { event, n } = record;
   const { regions } = order;
   noteReplicas(order.keys, record);
@@ -162,7 +162,7 @@ export function noteLosses(order: AppliedOrder, record: JournalRecord): readonly
 
 /** The last applied entry that a survivor has. */
 function lastKept(
-  { base, terms }: Firsts,
+  { base, terms }: FirstApplies,
   { applied, tail }: { readonly applied: number; readonly tail: readonly number[] },
 ): number {
   let kept = applied;
@@ -183,7 +183,7 @@ function forced(
   { regions }: AppliedOrder,
   { described, applied, tail }: RecordOf<'raftstore/leader-forced'>['event'],
   until: number,
-): Loss[] {
+): DataLoss[] {
   const firsts = regions.get(described.id);
   if (firsts === undefined) return [];
   const { base, terms, records, mergedAt, merges } = firsts;
@@ -217,7 +217,7 @@ function salvaged(
   { regions }: AppliedOrder,
   event: Extract<JournalRecord['event'], { type: 'raftstore/region-salvaged' }>,
   until: number,
-): Loss {
+): DataLoss {
   const unknown = { region: event.described, since: 0, until, kept: null, isExact: false };
   const firsts = regions.get(event.from.id);
   if (firsts === undefined) return unknown;

@@ -3,10 +3,10 @@
 import { isInRange } from '../../base/bytes.ts';
 import { decodeRawKey, encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
 import type { OperationEntry } from './operation-entry.ts';
-import { isLostKey, type Loss } from './losses.ts';
+import { isLostKey, type DataLoss } from './losses.ts';
 
 /** Whether the operation names a key of the Region. */
-function touches(entry: OperationEntry, loss: Loss): boolean {
+function touches(entry: OperationEntry, loss: DataLoss): boolean {
   if (!('to' in entry)) return isLostKey(loss, 'raw', entry.key);
   const first = loss.region.startKey < encodeRawKey('') ? '' : decodeRawKey(loss.region.startKey);
   if (isLostKey(loss, 'raw', entry.key)) return true;
@@ -19,7 +19,7 @@ function touches(entry: OperationEntry, loss: Loss): boolean {
  */
 export function withoutLost(
   operationHistory: readonly OperationEntry[],
-  loss: Loss,
+  loss: DataLoss,
 ): OperationEntry[] {
   return operationHistory.flatMap((entry): OperationEntry[] => {
     const end = entry.return ?? Infinity;

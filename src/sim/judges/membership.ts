@@ -4,7 +4,7 @@ import { phrase, type Phrase } from '../../base/phrase.ts';
 import type { ConfState } from '../../tikv/raft/message.ts';
 import type { Peer, Region } from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
-import { called, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
+import { nodeLabel, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
 import { votersOf } from './peer-past.ts';
 
 interface ConfEntry {
@@ -72,7 +72,7 @@ export function singleConfChange(): Judge {
           found ??= {
             says: phrase(
               '{store} proposed a membership change in entry {index} before it applied the one in entry {firstIndex}.',
-              { store: called(id.node), index, firstIndex: first.index },
+              { store: nodeLabel(id.node), index, firstIndex: first.index },
             ),
             facts: { node: id.node, region, index, pending: first.index, applied: peer.applied },
             witnesses: [first.by],
@@ -93,7 +93,7 @@ function nested(
   if (conf.votersOutgoing.length === 0 || before.votersOutgoing.length === 0) return null;
   return {
     says: phrase('{store} entered a joint configuration while it was already in one.', {
-      store: called(node),
+      store: nodeLabel(node),
     }),
     facts: {
       node,
@@ -108,14 +108,14 @@ function nested(
  * A membership change that a peer has reported in one of its two views, Raft's or the Region's, but not yet in the
  * other.
  */
-interface Waiting {
+interface UnmatchedChanges {
   /** The Region after each membership change that Raft has yet to report, in order. */
   readonly changed: readonly Region[];
   /** Snapshots that Raft has restored, each with its last configuration. Their Regions are reported on installation. */
   readonly restored: readonly { readonly index: number; readonly conf: ConfState | null }[];
 }
 
-const NOTHING: Waiting = { changed: [], restored: [] };
+const NOTHING: UnmatchedChanges = { changed: [], restored: [] };
 
 /**
  * Raft's configuration and the roles of the Region's peers must agree. A change updates the Region first, whereas a
@@ -123,7 +123,7 @@ const NOTHING: Waiting = { changed: [], restored: [] };
  */
 export function confConsistency(): Judge {
   /** Keyed by node and then by Region. A node's entry is cleared when it restarts. */
-  const waiting = new Map<string, Map<number, Waiting>>();
+  const waiting = new Map<string, Map<number, UnmatchedChanges>>();
   return judgeOf({
     id: 'inv:R13',
     name: 'conf-consistency',
@@ -141,24 +141,24 @@ export function confConsistency(): Judge {
         waiting.delete(event.node);
         return null;
       }
-      const told = (problem: Phrase | null, facts: Finding['facts']): Finding | null =>
+      const findingOf = (problem: Phrase | null, facts: Finding['facts']): Finding | null =>
         problem === null
           ? null
           : {
-              says: phrase('{store}: {problem}', { store: called(id.node), problem }),
+              says: phrase('{store}: {problem}', { store: nodeLabel(id.node), problem }),
               facts: { node: id.node, ...facts },
               witnesses: [],
             };
       if (event.type === 'raftstore/peer-started')
-        return told(rolesProblem(event.region), factsOf(event.region));
-      const here = waiting.get(id.node) ?? new Map<number, Waiting>();
+        return findingOf(rolesProblem(event.region), factsOf(event.region));
+      const here = waiting.get(id.node) ?? new Map<number, UnmatchedChanges>();
       waiting.set(id.node, here);
       const { changed, restored } = here.get(event.region) ?? NOTHING;
-      const wait = (next: Waiting) => void here.set(event.region, next);
+      const wait = (next: UnmatchedChanges) => void here.set(event.region, next);
       switch (event.type) {
         case 'raftstore/region-changed':
           wait({ changed: [...changed, event.to], restored });
-          return told(rolesProblem(event.to), factsOf(event.to));
+          return findingOf(rolesProblem(event.to), factsOf(event.to));
         case 'raft/snapshot-restored':
           wait({ changed: [], restored: [...restored, { index: event.index, conf: null }] });
           return null;
@@ -166,7 +166,7 @@ export function confConsistency(): Judge {
           const conf = restored.find(({ index }) => index === event.index)?.conf ?? null;
           wait({ changed: [], restored: restored.filter(({ index }) => index > event.index) });
           if (conf === null) return null;
-          return told(bookProblem(conf, event.to), { ...conf, ...factsOf(event.to) });
+          return findingOf(confMismatch(conf, event.to), { ...conf, ...factsOf(event.to) });
         }
         case 'raft/conf-changed': {
           const { confState: conf } = event;
@@ -177,8 +177,8 @@ export function confConsistency(): Judge {
             restored: newest === undefined ? [] : [...restored.slice(0, -1), { ...newest, conf }],
           });
           const problem =
-            confProblem(conf) ?? (region === undefined ? null : bookProblem(conf, region));
-          return told(problem, { ...conf, ...(region === undefined ? {} : factsOf(region)) });
+            confProblem(conf) ?? (region === undefined ? null : confMismatch(conf, region));
+          return findingOf(problem, { ...conf, ...(region === undefined ? {} : factsOf(region)) });
         }
       }
     },
@@ -193,7 +193,7 @@ const sameIds = (a: readonly number[], b: readonly number[]): boolean =>
   a.toSorted((x, y) => x - y).join() === b.toSorted((x, y) => x - y).join();
 
 /** Returns null if the configuration matches the peers' roles. */
-function bookProblem(conf: ConfState, region: Region): Phrase | null {
+function confMismatch(conf: ConfState, region: Region): Phrase | null {
   const { voters, votersOutgoing } = votersOf(region);
   const learners = region.peers.filter(({ role }) => role === 'Learner').map(({ id }) => id);
   const same =
@@ -251,7 +251,12 @@ export function peerRoles(): Judge {
       return {
         says: phrase(
           '{store} and {otherStore} know different peers of Region {region} with conf_ver {confVer}.',
-          { store: called(id.node), otherStore: called(first.by.node), region: region.id, confVer },
+          {
+            store: nodeLabel(id.node),
+            otherStore: nodeLabel(first.by.node),
+            region: region.id,
+            confVer,
+          },
         ),
         facts: { region: region.id, confVer, here: roles, there: first.roles },
         witnesses: [first.by],

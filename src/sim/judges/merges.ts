@@ -3,7 +3,7 @@
 import { phrase } from '../../base/phrase.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import type { RecordId } from '../record-id.ts';
-import { called, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
+import { nodeLabel, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
 import type { RecordOf } from './record-of.ts';
 
 type Merged = RecordOf<'raftstore/region-merged'>;
@@ -23,10 +23,10 @@ export function mergeHandover(): Judge {
       says: phrase(
         '{store} merged Region {region} into Region {target}, but {otherStore} rolled the same merge back.',
         {
-          store: called(one.by.node),
+          store: nodeLabel(one.by.node),
           region,
           target: one.target,
-          otherStore: called(other.by.node),
+          otherStore: nodeLabel(other.by.node),
         },
       ),
       facts: { region, target: one.target, commit: one.commit },
@@ -81,7 +81,7 @@ export function mergeHandover(): Judge {
           return {
             says: phrase(
               '{store} took a write as entry {index} of Region {region} after PrepareMerge, so the merge does not carry it.',
-              { store: called(node), index: event.index, region: event.region },
+              { store: nodeLabel(node), index: event.index, region: event.region },
             ),
             facts: { node, region: event.region, index: event.index },
             witnesses: [by],
@@ -95,9 +95,9 @@ export function mergeHandover(): Judge {
             says: phrase(
               '{store} answered a read from its lease on Region {region}, which {otherStore} had already merged into Region {target}.',
               {
-                store: called(node),
+                store: nodeLabel(node),
                 region: event.region,
-                otherStore: called(taken.by.node),
+                otherStore: nodeLabel(taken.by.node),
                 target: taken.target,
               },
             ),
@@ -125,11 +125,11 @@ function incomplete(
     says: wasFrozen
       ? phrase(
           '{store} merged Region {source} into Region {target} but the result is not exactly the two ranges in a newer version.',
-          { store: called(id.node), source: source.id, target: to.id },
+          { store: nodeLabel(id.node), source: source.id, target: to.id },
         )
       : phrase(
           '{store} merged Region {source} into Region {target} before it had applied the source’s log up to entry {commit}.',
-          { store: called(id.node), source: source.id, target: to.id, commit },
+          { store: nodeLabel(id.node), source: source.id, target: to.id, commit },
         ),
     facts: { node: id.node, region: to.id, source: source.id, commit },
     witnesses: [],

@@ -7,9 +7,9 @@ import type { Micros, NodeId } from '../../tikv/ids.ts';
  * `ok` means that the operation succeeded, and `fail` that it certainly had no effect. `unknown` means that it may take
  * effect at any time after its call, even after the client gave up, or never.
  */
-export type Status = 'ok' | 'fail' | 'unknown';
+export type OperationEntryStatus = 'ok' | 'fail' | 'unknown';
 
-export interface Timed {
+export interface OpTiming {
   /** The operation's number in the recording. */
   readonly op: number;
   readonly client: NodeId;
@@ -19,11 +19,11 @@ export interface Timed {
   readonly return: number | null;
   readonly calledAt: Micros;
   readonly returnedAt: Micros | null;
-  readonly status: Status;
+  readonly status: OperationEntryStatus;
 }
 
 /** Keys and values are byte strings; null is no value. Answers are null unless the status is `ok`. */
-export type OperationEntry = Timed &
+export type OperationEntry = OpTiming &
   (
     | { readonly operation: 'put'; readonly key: Bytes; readonly value: Bytes }
     | { readonly operation: 'delete'; readonly key: Bytes; readonly value: null }

@@ -4,16 +4,16 @@
 import { isRaw, type ClientResult, type RawClientRequest } from '../../tikv/client/request.ts';
 import type { OutsideEvent, OutsideMessage } from '../../tikv/client/outside.ts';
 import type { JournalRecord } from '../record.ts';
-import type { OperationEntry, Timed } from './operation-entry.ts';
+import type { OperationEntry, OpTiming } from './operation-entry.ts';
 import { withoutLost } from './lost-operations.ts';
-import { newAppliedOrder, noteApplied, noteLosses, type Loss } from './losses.ts';
+import { newAppliedOrder, noteApplied, noteLosses, type DataLoss } from './losses.ts';
 import type { RecordOf } from './record-of.ts';
-import { operationOf, resultOf } from './outside-operations.ts';
+import { operationOf, clientResultOf } from './outside-operations.ts';
 
 export type { OperationEntry } from './operation-entry.ts';
 
 interface Open {
-  readonly timed: Pick<Timed, 'op' | 'client' | 'call' | 'calledAt'>;
+  readonly timed: Pick<OpTiming, 'op' | 'client' | 'call' | 'calledAt'>;
   readonly request: RawClientRequest;
   /** Set for a request from an outside program. */
   readonly message?: OutsideMessage;
@@ -25,7 +25,7 @@ export class OperationHistory {
   /** The open operations, keyed by client and operation number. */
   readonly #open = new Map<string, Open>();
   readonly #order = newAppliedOrder();
-  readonly #losses: Loss[] = [];
+  readonly #losses: DataLoss[] = [];
 
   observe(records: readonly JournalRecord[]): void {
     for (const record of records) this.#take(record);
@@ -86,7 +86,11 @@ export class OperationHistory {
     for (const entry of entries) this.#entries.push(entry);
   }
 
-  #endOutside(key: string, event: OutsideEvent, end: Pick<Timed, 'return' | 'returnedAt'>): void {
+  #endOutside(
+    key: string,
+    event: OutsideEvent,
+    end: Pick<OpTiming, 'return' | 'returnedAt'>,
+  ): void {
     const open = this.#open.get(key);
     if (open?.message === undefined) return;
     this.#open.delete(key);
@@ -97,7 +101,7 @@ export class OperationHistory {
       const entries = entriesOf(
         { ...open, request },
         { status: 'ok', ...end },
-        resultOf(result.response),
+        clientResultOf(result.response),
       );
       return this.#add(entries);
     }
@@ -125,13 +129,13 @@ export function operationHistoryOf(records: readonly JournalRecord[]): Operation
 /** A batch has an entry for each key. A scan for keys only has none, because it does not say what a key holds. */
 function entriesOf(
   { timed, request }: Open,
-  end: Pick<Timed, 'return' | 'returnedAt' | 'status'>,
+  end: Pick<OpTiming, 'return' | 'returnedAt' | 'status'>,
   result: ClientResult | null,
 ): OperationEntry[] {
   const { op, client, call, calledAt } = timed;
   const { returnedAt, status } = end;
   // In Node 20, an object literal that starts with a spread gets its own hidden class, which is slow to create and read.
-  const entry = <const Fields>(fields: Fields): Timed & Fields => ({
+  const entry = <const Fields>(fields: Fields): OpTiming & Fields => ({
     op,
     client,
     call,

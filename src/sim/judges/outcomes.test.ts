@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { judged } from '../../testing/fixtures/hand-journal.ts';
+import { firstViolation } from '../../testing/fixtures/hand-journal.ts';
 import { recorded } from '../../testing/harness/drivers/lab-of.ts';
 import { TxnJournal } from '../../testing/fixtures/txn-journal.ts';
 import { InvariantMonitor } from './invariant-monitor.ts';
@@ -42,12 +42,12 @@ test('a version that appears after a reported failure', () => {
   const failed = { status: 'failed', commitTs: null, path: null } as const;
   journal.tell('c1', { type: 'client/txn-ended', op: 2, name: 't', startTs: 10, ...failed });
   journal.put('a', [10, 20]);
-  expect(judged(trueFailure(), journal)).toMatchObject({ facts: { commitTs: 20 } });
+  expect(firstViolation(trueFailure(), journal)).toMatchObject({ facts: { commitTs: 20 } });
 });
 
 test('a reported commit without a version', () => {
   const journal = new TxnJournal();
   journal.beginTxn(10, 't');
   journal.endTxn(10, 20);
-  expect(judged(trueCommit(), journal)).toMatchObject({ facts: { commitTs: null } });
+  expect(firstViolation(trueCommit(), journal)).toMatchObject({ facts: { commitTs: null } });
 });

@@ -44,7 +44,7 @@ export function operationOf(
 }
 
 /** Returns null for a response that carries no data. */
-export function resultOf(response: RawResponse): ClientResult | null {
+export function clientResultOf(response: RawResponse): ClientResult | null {
   if (response.type === 'raw-get') return { ...response, type: 'get' };
   if (response.type === 'raw-cas') return { ...response, type: 'cas' };
   return 'pairs' in response ? { type: 'read', pairs: response.pairs } : null;

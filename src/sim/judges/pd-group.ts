@@ -4,7 +4,7 @@ import { phrase } from '../../base/phrase.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { PdAnswer } from '../../tikv/pd/message.ts';
 import type { RecordId } from '../record-id.ts';
-import { called, judgeOf, type Finding, type Judge } from './judge.ts';
+import { nodeLabel, judgeOf, type Finding, type Judge } from './judge.ts';
 
 /** A paused leader still believes that it leads, so only acting as the leader counts as a violation. */
 export function onePdLeader(): Judge {
@@ -27,11 +27,19 @@ export function onePdLeader(): Judge {
         says: isAnswer
           ? phrase(
               '{store} answered {receiver} as PD’s leader, after {otherStore} had taken over.',
-              { store: called(from), receiver: called(to), otherStore: called(leader.node) },
+              {
+                store: nodeLabel(from),
+                receiver: nodeLabel(to),
+                otherStore: nodeLabel(leader.node),
+              },
             )
           : phrase(
               '{store} gave an order to {receiver} as PD’s leader, after {otherStore} had taken over.',
-              { store: called(from), receiver: called(to), otherStore: called(leader.node) },
+              {
+                store: nodeLabel(from),
+                receiver: nodeLabel(to),
+                otherStore: nodeLabel(leader.node),
+              },
             ),
         facts: { node: from, leader: leader.node, to },
         witnesses: [leader],
@@ -40,14 +48,18 @@ export function onePdLeader(): Judge {
   });
 }
 
-interface Given {
+interface Allocation {
   readonly value: number;
   readonly by: RecordId;
 }
 
 export function pdMonotonic(): Judge {
-  const newest = new Map<'timestamp' | 'id', Given>();
-  const give = (what: 'timestamp' | 'id', first: number, last: Given): Finding | null => {
+  const newest = new Map<'timestamp' | 'id', Allocation>();
+  const checkAllocation = (
+    what: 'timestamp' | 'id',
+    first: number,
+    last: Allocation,
+  ): Finding | null => {
     const before = newest.get(what);
     newest.set(what, last);
     if (before === undefined || first > before.value) return null;
@@ -58,18 +70,18 @@ export function pdMonotonic(): Judge {
           ? phrase(
               '{store} gave out the id {first}, although {otherStore} had already given out {value}.',
               {
-                store: called(last.by.node),
+                store: nodeLabel(last.by.node),
                 first,
-                otherStore: called(before.by.node),
+                otherStore: nodeLabel(before.by.node),
                 value: before.value,
               },
             )
           : phrase(
               '{store} gave out the timestamp {first}, although {otherStore} had already given out {value}.',
               {
-                store: called(last.by.node),
+                store: nodeLabel(last.by.node),
                 first,
-                otherStore: called(before.by.node),
+                otherStore: nodeLabel(before.by.node),
                 value: before.value,
               },
             ),
@@ -85,10 +97,15 @@ export function pdMonotonic(): Judge {
     memory: { newest },
     find({ event, id: by }) {
       if (event.type === 'pd/tso-given')
-        return give('timestamp', event.timestamp - event.count + 1, { value: event.timestamp, by });
+        return checkAllocation('timestamp', event.timestamp - event.count + 1, {
+          value: event.timestamp,
+          by,
+        });
       if (event.message.type !== 'pd-response') return null;
       const ids = idsIn(event.message.answer);
-      return ids === null ? null : give('id', Math.min(...ids), { value: Math.max(...ids), by });
+      return ids === null
+        ? null
+        : checkAllocation('id', Math.min(...ids), { value: Math.max(...ids), by });
     },
   });
 }

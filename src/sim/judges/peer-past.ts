@@ -6,10 +6,10 @@ import type { NodeId, PeerId, RegionId } from '../../tikv/ids.ts';
 import type { ConfState, StateRole } from '../../tikv/raft/message.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
-import { Indexed } from './indexed.ts';
+import { IndexedLog } from './indexed-log.ts';
 import type { RecordOf } from './record-of.ts';
 
-export interface Entry {
+export interface TrackedEntry {
   readonly index: number;
   readonly term: number;
   readonly digest: number;
@@ -17,12 +17,12 @@ export interface Entry {
   readonly by: RecordId;
 }
 
-type Entries = readonly Omit<Entry, 'by'>[];
+type Entries = readonly Omit<TrackedEntry, 'by'>[];
 
 /** The current configuration. While `votersOutgoing` is not empty, a decision needs a majority of both lists. */
 export type Voters = Pick<ConfState, 'voters' | 'votersOutgoing'>;
 
-export const sameEntry = (a: Omit<Entry, 'by'>, b: Omit<Entry, 'by'>): boolean =>
+export const sameEntry = (a: Omit<TrackedEntry, 'by'>, b: Omit<TrackedEntry, 'by'>): boolean =>
   a.term === b.term && a.digest === b.digest;
 
 export class PeerPast {
@@ -43,8 +43,8 @@ export class PeerPast {
   /** The latest term and the latest vote that the peer has sent in a message. */
   toldTerm: { readonly term: number; readonly by: RecordId } | null = null;
   toldVote: { readonly term: number; readonly vote: number; readonly by: RecordId } | null = null;
-  readonly log = new Indexed<Entry>(0);
-  readonly disk = new Indexed<Entry>(0);
+  readonly log = new IndexedLog<TrackedEntry>(0);
+  readonly disk = new IndexedLog<TrackedEntry>(0);
   committed = 0;
   applied = 0;
   /** The last entry applied before it was on the peer's own disk. After a restart, the peer may not know that it is committed. */
@@ -55,7 +55,7 @@ export class PeerPast {
   /** The record of the peer's latest start. */
   startedBy: RecordId;
   /** Entries that are being written to disk, oldest first. */
-  private underWay: (readonly Entry[])[] = newList();
+  private underWay: (readonly TrackedEntry[])[] = newList();
   /** Terms and votes that are being written to disk, with their write numbers. */
   private promises: { readonly write: number; readonly term: number; readonly vote: number }[] =
     newList();
@@ -105,7 +105,7 @@ export class PeerPast {
   }
 
   private readInto(
-    list: Indexed<Entry>,
+    list: IndexedLog<TrackedEntry>,
     { firstIndex, log }: { readonly firstIndex: number; readonly log: Entries },
     by: RecordId,
   ): void {

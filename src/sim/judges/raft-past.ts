@@ -7,24 +7,24 @@ import { isReplication, type StateRole } from '../../tikv/raft/message.ts';
 import type { RaftMessage } from '../../tikv/raftstore/message.ts';
 import type { JournalRecord } from '../record.ts';
 import type { RecordId } from '../record-id.ts';
-import { forgetDestroyed, forgetVersions } from './excuses.ts';
+import { forgetDestroyed, forgetVersions } from './exemptions.ts';
 import {
-  holdingOf,
+  replicaContentsOf,
   newAppliedOrder,
   noteApplied,
   noteLosses,
   type AppliedOrder,
-  type Holding,
-  type Loss,
+  type ReplicaContents,
+  type DataLoss,
 } from './losses.ts';
-import { Indexed } from './indexed.ts';
+import { IndexedLog } from './indexed-log.ts';
 import type { RecordOf } from './record-of.ts';
-import { PeerPast, sameEntry, type Entry, type Voters } from './peer-past.ts';
+import { PeerPast, sameEntry, type TrackedEntry, type Voters } from './peer-past.ts';
 import { newTxnsPast, takeRequest, takeTxn, type TxnsPast } from './txn-past.ts';
 
 /** The first entry seen as committed at an index. */
-export interface Committed {
-  readonly entry: Entry;
+export interface FirstCommit {
+  readonly entry: TrackedEntry;
   /** The term of the first peer that saw it committed. */
   readonly term: number;
   /** The voters at that time, according to that peer. */
@@ -33,14 +33,14 @@ export interface Committed {
 }
 
 /** The first entry applied at an index, and the digest of the data afterward. */
-export interface Applied {
+export interface FirstApply {
   readonly term: number;
   readonly digest: number;
   readonly state: number;
   readonly by: RecordId;
 }
 
-export interface Leadership {
+export interface ElectedLeader {
   readonly term: number;
   readonly node: NodeId;
   /** The leader's last index when it was elected. */
@@ -52,7 +52,7 @@ export interface Leadership {
 const LEADERS_MAX = 4096;
 
 /** How many entries are kept below the index that all peers have settled, and how often older ones are pruned. */
-const KEPT = 4096;
+const ENTRIES_KEPT = 4096;
 const PRUNED_EVERY = 1024;
 
 export class RegionPast {
@@ -61,11 +61,11 @@ export class RegionPast {
   peers: readonly PeerPast[] = NONE;
   readonly byId = new Map<PeerId, PeerPast>();
   /** The leader of each term. */
-  readonly leaders = new Map<number, Leadership>();
+  readonly leaders = new Map<number, ElectedLeader>();
   /** The latest term that had a leader. */
   lastLed = 0;
-  readonly committed: Indexed<Committed>;
-  readonly applied: Indexed<Applied>;
+  readonly committed: IndexedLog<FirstCommit>;
+  readonly applied: IndexedLog<FirstApply>;
   /** The term of its newest forced leader, which commits without a majority. */
   forcedTerm = 0;
   /** The stores that the forced leader excludes. A running one may get a new, empty replica meanwhile. */
@@ -78,8 +78,8 @@ export class RegionPast {
 
   constructor(id: RegionId, base: number) {
     this.id = id;
-    this.committed = new Indexed(base);
-    this.applied = new Indexed(base);
+    this.committed = new IndexedLog(base);
+    this.applied = new IndexedLog(base);
   }
 
   peerOn(node: NodeId): PeerPast | undefined {
@@ -95,7 +95,7 @@ export class RegionPast {
     return undefined;
   }
 
-  elect(leadership: Leadership): void {
+  elect(leadership: ElectedLeader): void {
     const { term } = leadership;
     if (!this.leaders.has(term)) this.leaders.set(term, leadership);
     this.lastLed = Math.max(this.lastLed, term);
@@ -129,7 +129,8 @@ export class RegionPast {
   goOnFrom(survivor: PeerPast, kept: number): void {
     const { committed, leaders } = this;
     let index = Math.max(survivor.committed, committed.base) + 1;
-    const isKept = (known?: Committed, own?: Entry) => known && own && sameEntry(known.entry, own);
+    const isKept = (known?: FirstCommit, own?: TrackedEntry) =>
+      known && own && sameEntry(known.entry, own);
     while (isKept(committed.at(index), survivor.log.at(index))) index += 1;
     if (committed.base > survivor.committed) committed.reset(survivor.committed);
     else committed.cut(index);
@@ -162,7 +163,7 @@ export class RegionPast {
     let floor = Infinity;
     for (const peer of this.peers) {
       if (peer.gone) continue;
-      floor = Math.min(floor, Math.max(peer.log.base, peer.settled - KEPT));
+      floor = Math.min(floor, Math.max(peer.log.base, peer.settled - ENTRIES_KEPT));
     }
     if (floor === Infinity) return;
     for (const peer of this.peers) peer.forget(floor);
@@ -190,7 +191,7 @@ export interface SavedRaftPast {
 export class RaftPast {
   txns: TxnsPast = newTxnsPast();
   /** The losses from the latest recovery step. They are read right after that step, so they are not saved. */
-  losses: readonly Loss[] = NONE;
+  losses: readonly DataLoss[] = NONE;
   #order = newAppliedOrder();
   readonly #regions = new Map<RegionId, RegionPast>();
   readonly #onNode = new Map<NodeId, PeerPast[]>();
@@ -209,10 +210,10 @@ export class RaftPast {
     for (const [id, region] of regions) {
       Object.setPrototypeOf(region, RegionPast.prototype);
       for (const list of [region.committed, region.applied])
-        Object.setPrototypeOf(list, Indexed.prototype);
+        Object.setPrototypeOf(list, IndexedLog.prototype);
       for (const peer of region.byId.values()) {
         Object.setPrototypeOf(peer, PeerPast.prototype);
-        for (const list of [peer.log, peer.disk]) Object.setPrototypeOf(list, Indexed.prototype);
+        for (const list of [peer.log, peer.disk]) Object.setPrototypeOf(list, IndexedLog.prototype);
       }
       this.#regions.set(id, region);
     }
@@ -241,10 +242,10 @@ export class RaftPast {
   }
 
   /** Returns a running replica's contents now, or once it has applied entry `index`. */
-  holding(region: RegionId, node: NodeId, index?: number): Holding | null {
+  holding(region: RegionId, node: NodeId, index?: number): ReplicaContents | null {
     const peer = this.peer(region, node);
     if (peer?.alive !== true || !peer.initialized) return null;
-    return holdingOf(this.#order, { region, node, applied: index ?? peer.applied });
+    return replicaContentsOf(this.#order, { region, node, applied: index ?? peer.applied });
   }
 
   /** Processes a record. Reading `type` is slow at megamorphic call sites, so callers that have it pass it in. */
@@ -377,12 +378,12 @@ export class RaftPast {
   }
 
   #start(record: RecordOf<'raftstore/peer-started'>): void {
-    const { region: told, peer: peerId, commit, firstIndex } = record.event;
+    const { region: announced, peer: peerId, commit, firstIndex } = record.event;
     const { node } = record.id;
-    let region = this.#regions.get(told.id);
+    let region = this.#regions.get(announced.id);
     if (region === undefined) {
-      region = new RegionPast(told.id, firstIndex - 1);
-      this.#regions.set(told.id, region);
+      region = new RegionPast(announced.id, firstIndex - 1);
+      this.#regions.set(announced.id, region);
     }
     const known = region.peerOn(node);
     const peer = known?.id === peerId ? known : this.#join(region, { peer: peerId, by: record.id });
@@ -417,9 +418,9 @@ export class RaftPast {
     if (peer?.initialized !== true) return;
     const { message } = envelope;
     if (message.term === peer.toldTerm?.term && isReplication(message.msgType)) return;
-    const term = toldTerm(envelope);
+    const term = announcedTerm(envelope);
     if (term !== null && term >= (peer.toldTerm?.term ?? 0)) peer.toldTerm = { term, by };
-    const vote = toldVote(message);
+    const vote = announcedVote(message);
     if (vote !== null && message.term >= (peer.toldVote?.term ?? 0))
       peer.toldVote = { term: message.term, vote, by };
   }
@@ -471,14 +472,14 @@ function takeRaft({ event, id }: RaftRecord, region: RegionPast, peer: PeerPast)
 }
 
 /** The term that a message claims for its sender. A pre-vote refers to a term that no peer has entered. */
-export function toldTerm({ message }: RaftMessage): number | null {
+export function announcedTerm({ message }: RaftMessage): number | null {
   const { msgType, term } = message;
   if (term === 0 || msgType === 'MsgRequestPreVote') return null;
   return msgType === 'MsgRequestPreVoteResponse' && message.reject !== true ? null : term;
 }
 
 /** The peer that the message's sender claims to have voted for. */
-export function toldVote(message: RaftMessage['message']): PeerId | null {
+export function announcedVote(message: RaftMessage['message']): PeerId | null {
   const { msgType } = message;
   if (msgType === 'MsgRequestVote') return message.from;
   return msgType === 'MsgRequestVoteResponse' && message.reject !== true ? message.to : null;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import {
-  judged,
-  objections,
+  firstViolation,
+  failedJudges,
   judgedJournal,
   type HandJournal,
 } from '../../testing/fixtures/hand-journal.ts';
@@ -45,14 +45,17 @@ test('a split that every store makes alike draws no objection', () => {
   const [, left] = parts(journal);
   for (const node of journal.stores) split(journal, node);
   bringUp(journal, 's1', left);
-  expect(objections(journal)).toEqual([]);
+  expect(failedJudges(journal)).toEqual([]);
 });
 
 test('a new Region beside one that has not shrunk', () => {
   const journal = judgedJournal();
   const [, left] = parts(journal);
   bringUp(journal, 's1', left);
-  expect(judged(noOverlap(), journal)?.facts).toMatchObject({ node: 's1', regions: [2, 1] });
+  expect(firstViolation(noOverlap(), journal)?.facts).toMatchObject({
+    node: 's1',
+    regions: [2, 1],
+  });
 });
 
 test('two leaders of one version for one key', () => {
@@ -64,7 +67,7 @@ test('two leaders of one version for one key', () => {
   const became = { type: 'raft/became-leader', term: 6, lastIndex: 5 } as const;
   journal.tell('s1', { ...became, region: 1 });
   journal.tell('s2', { ...became, region: 2 });
-  expect(judged(leadersDisjoint(), journal)?.facts).toMatchObject({ regions: [2, 1] });
+  expect(firstViolation(leadersDisjoint(), journal)?.facts).toMatchObject({ regions: [2, 1] });
 });
 
 test('one version of a Region, two ranges', () => {
@@ -73,15 +76,15 @@ test('one version of a Region, two ranges', () => {
   split(journal, 's1');
   const other = { ...right, startKey: boundOf('raw', 'k') };
   split(journal, 's2', [{ ...left, endKey: other.startKey }, other]);
-  expect(judged(epochRange(), journal)?.facts).toMatchObject({ region: 2, version: 2 });
-  expect(judged(splitConservation(), journal)?.text).toContain('different parts');
+  expect(firstViolation(epochRange(), journal)?.facts).toMatchObject({ region: 2, version: 2 });
+  expect(firstViolation(splitConservation(), journal)?.text).toContain('different parts');
 });
 
 test('parts that leave a gap', () => {
   const journal = judgedJournal();
   const [, left, right] = parts(journal);
   split(journal, 's1', [left, { ...right, startKey: boundOf('raw', 'n') }]);
-  expect(judged(splitConservation(), journal)?.text).toContain('does not start');
+  expect(firstViolation(splitConservation(), journal)?.text).toContain('does not start');
 });
 
 test('a write beyond the range', () => {
@@ -89,5 +92,5 @@ test('a write beyond the range', () => {
   split(journal, 's1');
   journal.append('s1', [6, 6, 'a=1']);
   journal.apply('s1', [6, 6, 'a=1']);
-  expect(judged(keyInRegion(), journal)?.facts).toMatchObject({ key: 'a', region: 1 });
+  expect(firstViolation(keyInRegion(), journal)?.facts).toMatchObject({ key: 'a', region: 1 });
 });

@@ -8,8 +8,8 @@ import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import { encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
 import { regionHolds, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
-import { Atlas, MERGE_EVENTS, RANGE_EVENTS } from './atlas.ts';
-import { called, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
+import { RangeTracker, MERGE_EVENTS, RANGE_EVENTS } from './range-tracker.ts';
+import { nodeLabel, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
 import type { RecordOf } from './record-of.ts';
 
 type Bounds = Pick<Region, 'startKey' | 'endKey'>;
@@ -20,23 +20,23 @@ const rangeOf = ({ startKey, endKey }: Bounds): Phrase =>
   phrase('"{start}" to "{end}"', { start: printable(startKey), end: printable(endKey) });
 
 export function noOverlap(): Judge {
-  const atlas = new Atlas();
+  const ranges = new RangeTracker();
   return judgeOf({
     id: 'inv:S1',
     name: 'no-overlap',
     reads: RANGE_EVENTS,
-    memory: { held: atlas.held },
+    memory: { held: ranges.held },
     find(record) {
-      const region = atlas.take(record);
+      const region = ranges.take(record);
       if (region === null) return null;
       const { node } = record.id;
-      for (const [id, { region: other, by }] of atlas.on(node))
+      for (const [id, { region: other, by }] of ranges.on(node))
         if (id !== region.id && regionsOverlap(other, region))
           return {
             says: phrase(
               '{store} has Region {region} from {range} and Region {otherRegion} from {otherRange}, which overlap.',
               {
-                store: called(node),
+                store: nodeLabel(node),
                 region: region.id,
                 range: rangeOf(region),
                 otherRegion: id,
@@ -51,7 +51,7 @@ export function noOverlap(): Judge {
   });
 }
 
-interface Led {
+interface LedRegion {
   readonly region: Region;
   readonly node: NodeId;
   readonly by: RecordId;
@@ -59,22 +59,22 @@ interface Led {
 
 /** An isolated old leader may not know about a split, but Regions of the same version never overlap. */
 export function leadersDisjoint(): Judge {
-  const atlas = new Atlas();
-  const led = new Map<RegionId, Led>();
+  const ranges = new RangeTracker();
+  const led = new Map<RegionId, LedRegion>();
   return judgeOf({
     id: 'inv:S2',
     name: 'leaders-disjoint',
     reads: [...RANGE_EVENTS, 'raft/became-leader'],
-    memory: { held: atlas.held, led },
+    memory: { held: ranges.held, led },
     forget(region) {
       for (const [id, other] of led) if (regionsOverlap(other.region, region)) led.delete(id);
     },
     find({ event, id }) {
       if (event.type !== 'raft/became-leader') {
-        atlas.take({ event, id } as Parameters<Atlas['take']>[0]);
+        ranges.take({ event, id } as Parameters<RangeTracker['take']>[0]);
         return null;
       }
-      const region = atlas.on(id.node).get(event.region)?.region;
+      const region = ranges.on(id.node).get(event.region)?.region;
       if (region === undefined) return null;
       led.set(region.id, { region, node: id.node, by: id });
       for (const other of led.values())
@@ -87,10 +87,10 @@ export function leadersDisjoint(): Judge {
             says: phrase(
               '{store} is the leader of Region {region} from {range}, and {otherStore} of Region {otherRegion} from {otherRange}. They overlap in version {version}.',
               {
-                store: called(id.node),
+                store: nodeLabel(id.node),
                 region: region.id,
                 range: rangeOf(region),
-                otherStore: called(other.node),
+                otherStore: nodeLabel(other.node),
                 otherRegion: other.region.id,
                 otherRange: rangeOf(other.region),
                 version: region.epoch.version,
@@ -134,9 +134,9 @@ export function epochRange(): Judge {
           region: region.id,
           version,
           range: rangeOf(region),
-          store: called(by.node),
+          store: nodeLabel(by.node),
           otherRange: rangeOf(first),
-          otherStore: called(first.by.node),
+          otherStore: nodeLabel(first.by.node),
         },
       ),
       facts: { region: region.id, version },
@@ -179,11 +179,11 @@ export function epochRange(): Judge {
         cached.delete(replicaKey(event.regionId, id.node));
         return null;
       }
-      const told =
+      const reported =
         event.type === 'raftstore/region-split'
           ? event.regions
           : ['to' in event ? event.to : event.region];
-      for (const region of told) {
+      for (const region of reported) {
         const found = check(region, id);
         if (found !== null) return found;
       }
@@ -208,7 +208,7 @@ export function splitConservation(): Judge {
       const problem = partsProblem(from, regions);
       if (problem !== null)
         return {
-          says: phrase('{store}: {problem}', { store: called(id.node), problem }),
+          says: phrase('{store}: {problem}', { store: nodeLabel(id.node), problem }),
           facts,
           witnesses: [],
         };
@@ -220,7 +220,7 @@ export function splitConservation(): Judge {
       return {
         says: phrase(
           '{store} and {otherStore} split Region {region} into different parts with entry {index}.',
-          { store: called(id.node), otherStore: called(first.by.node), region, index },
+          { store: nodeLabel(id.node), otherStore: nodeLabel(first.by.node), region, index },
         ),
         facts,
         witnesses: [first.by],
@@ -253,11 +253,11 @@ function partsProblem(from: Region, parts: readonly Region[]): Phrase | null {
 /** The maximum number of unapplied entries tracked per replica. The oldest is evicted first. */
 const OPEN_MAX = 4096;
 
-type Taken = RecordOf<'raftstore/entries-taken'>['event']['entries'][number]['content'];
+type EntryContent = RecordOf<'raftstore/entries-taken'>['event']['entries'][number]['content'];
 
 /** Checks only raw keys. Transactional keys are covered by their MVCC events. */
 export function keyInRegion(): Judge {
-  const atlas = new Atlas();
+  const ranges = new RangeTracker();
   /** Each replica's unapplied writes, in ascending order. */
   const open = new Map<
     number,
@@ -267,7 +267,7 @@ export function keyInRegion(): Judge {
     id: 'inv:key-in-region',
     name: 'key-in-region',
     reads: [...RANGE_EVENTS, 'raftstore/entries-taken', 'raftstore/applied'],
-    memory: { held: atlas.held, open },
+    memory: { held: ranges.held, open },
     find({ event, id }) {
       if (event.type === 'raftstore/entries-taken') {
         const replica = replicaKey(event.region, id.node);
@@ -282,14 +282,14 @@ export function keyInRegion(): Judge {
         return null;
       }
       if (event.type !== 'raftstore/applied') {
-        atlas.take({ event, id } as Parameters<Atlas['take']>[0]);
+        ranges.take({ event, id } as Parameters<RangeTracker['take']>[0]);
         return null;
       }
       const writes = open.get(replicaKey(event.region, id.node));
       if (writes === undefined) return null;
       let entry;
       while (writes.length > 0 && writes[0]!.index <= event.index) entry = writes.shift();
-      const region = atlas.on(id.node).get(event.region)?.region;
+      const region = ranges.on(id.node).get(event.region)?.region;
       if (entry?.index !== event.index || region === undefined || event.refused === true)
         return null;
       if (regionHolds(region, encodeRawKey(entry.key))) return null;
@@ -297,7 +297,7 @@ export function keyInRegion(): Judge {
         says: phrase(
           '{store} applied a write of "{key}" in Region {region}, which has only the keys from {range}.',
           {
-            store: called(id.node),
+            store: nodeLabel(id.node),
             key: printable(entry.key),
             region: region.id,
             range: rangeOf(region),
@@ -310,7 +310,7 @@ export function keyInRegion(): Judge {
   });
 }
 
-function keyOf(content: Taken): Bytes | null {
+function keyOf(content: EntryContent): Bytes | null {
   const hasKey = content.type === 'put' || content.type === 'delete' || content.type === 'cas';
   return hasKey ? content.key : null;
 }

@@ -10,7 +10,7 @@ import type { JournalRecord } from '../record.ts';
 import type { RecordId } from '../record-id.ts';
 import type { Finding } from './judge.ts';
 import type { RaftPast } from './raft-past.ts';
-import type { Told } from './txn-past.ts';
+import type { EventOfType } from './txn-past.ts';
 import { txnWords } from './txns.ts';
 
 export const READER_EVENTS = [
@@ -25,18 +25,18 @@ export const READER_EVENTS = [
 ] as const;
 
 /** The timestamp at which a read has to be made. It is null if a read-committed statement has not asked for one. */
-interface Due {
+interface RequiredReadTs {
   readonly startTs: Ts;
   readonly readTs: Ts | null;
   readonly by: RecordId;
 }
 
 export interface ReadingClient {
-  txn: { readonly begun: Told<'client/txn-begun'>; readonly by: RecordId } | null;
+  txn: { readonly begun: EventOfType<'client/txn-begun'>; readonly by: RecordId } | null;
   /** Its unfinished reading statements by operation, each with the timestamp that it got, if any. */
   readonly statements: Map<number, Ts | null>;
   /** A request does not name its operation, but requests are sent in the order in which they were routed. */
-  readonly routed: (Due | null)[];
+  readonly routed: (RequiredReadTs | null)[];
 }
 
 /** Such a request reads for its client's transaction, if one is open. */
@@ -71,15 +71,17 @@ export function wrongTimestamp(
       client.statements.set(event.op, event.readTs);
       return null;
     case 'client/routed':
-      client.routed.push(dueFor(client, event.op));
+      client.routed.push(requiredReadTs(client, event.op));
       return null;
     case 'network/sent':
       return wrongRequest(client, event, past);
     case 'client/op-ended': {
-      const due = client.statements.has(event.op) ? dueFor(client, event.op) : null;
+      const required = client.statements.has(event.op) ? requiredReadTs(client, event.op) : null;
       client.statements.delete(event.op);
       // A read served from the cache sends no request, so it can be caught only when it ends.
-      return due?.readTs === null && event.outcome.status === 'ok' ? notFresh(due, past) : null;
+      return required?.readTs === null && event.outcome.status === 'ok'
+        ? notFresh(required, past)
+        : null;
     }
     default:
       return null;
@@ -87,7 +89,7 @@ export function wrongTimestamp(
 }
 
 /** Returns null if the operation does not read for the open transaction. A transfer reads in the one that began it. */
-function dueFor({ txn, statements }: ReadingClient, op: number): Due | null {
+function requiredReadTs({ txn, statements }: ReadingClient, op: number): RequiredReadTs | null {
   if (txn === null) return null;
   const { op: first, startTs, mode } = txn.begun;
   if (op !== first && !(op > first && statements.has(op))) return null;
@@ -97,27 +99,31 @@ function dueFor({ txn, statements }: ReadingClient, op: number): Due | null {
 
 function wrongRequest(
   { routed }: ReadingClient,
-  { message }: Told<'network/sent'>,
+  { message }: EventOfType<'network/sent'>,
   past: RaftPast,
 ): Finding | null {
   if (message.type !== 'txn-request' && message.type !== 'kv-request') return null;
-  const due = routed.shift() ?? null;
-  if (due === null || !('version' in message.request)) return null;
-  if (due.readTs === null) return notFresh(due, past);
+  const required = routed.shift() ?? null;
+  if (required === null || !('version' in message.request)) return null;
+  if (required.readTs === null) return notFresh(required, past);
   const readTs = tsOf(message.request.version);
-  if (readTs === due.readTs) return null;
+  if (readTs === required.readTs) return null;
   return {
     says: phrase('{txn} reads at {readTs}, but its isolation level requires {ts}.', {
-      txn: txnWords(past, due.startTs),
+      txn: txnWords(past, required.startTs),
       readTs,
-      ts: due.readTs,
+      ts: required.readTs,
     }),
-    facts: { startTs: due.startTs, readTs: message.request.version, required: due.readTs },
-    witnesses: [due.by],
+    facts: {
+      startTs: required.startTs,
+      readTs: message.request.version,
+      required: required.readTs,
+    },
+    witnesses: [required.by],
   };
 }
 
-const notFresh = ({ startTs, by }: Due, past: RaftPast): Finding => ({
+const notFresh = ({ startTs, by }: RequiredReadTs, past: RaftPast): Finding => ({
   says: phrase('{txn} reads without the fresh timestamp that read committed requires.', {
     txn: txnWords(past, startTs),
   }),

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import {
-  judged,
+  firstViolation,
   PUT,
-  settled,
-  objections,
+  settledJournal,
+  failedJudges,
   type HandJournal,
 } from '../../testing/fixtures/hand-journal.ts';
 import { readIndex } from './reads.ts';
@@ -46,26 +46,26 @@ const serve = (
 
 describe('R15 read index', () => {
   test('what is committed while the read is under way may be missing', () => {
-    const journal = settled();
+    const journal = settledJournal();
     get(journal, 's1', 1);
     ask(journal, 's1', 6);
     journal.settle(['s1', 's2'], PUT);
     confirm(journal, 's1', 6);
     serve(journal, 's1', { index: 6, call: 1 });
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
   });
 
   test('a replica that asks again for the same read may get the answer to its first question', () => {
-    const journal = settled();
+    const journal = settledJournal();
     ask(journal, 's1', 6);
     journal.settle(['s1', 's2'], PUT);
     ask(journal, 's1', 7);
     confirm(journal, 's1', 6);
-    expect(judged(readIndex(), journal)).toBeNull();
+    expect(firstViolation(readIndex(), journal)).toBeNull();
   });
 
   test('an old leader may be asked, as long as nobody confirms it', () => {
-    const journal = settled();
+    const journal = settledJournal();
     journal.elect('s2', 7, ['s3'], 6);
     journal.settle(['s2', 's3'], [7, 7, '']);
     ask(journal, 's1', 6);
@@ -76,37 +76,37 @@ describe('R15 read index', () => {
       ctx: 'r1',
       reason: 'role-changed',
     });
-    expect(judged(readIndex(), journal)).toBeNull();
+    expect(firstViolation(readIndex(), journal)).toBeNull();
   });
 
   test('two stores may use the same context', () => {
-    const journal = settled();
+    const journal = settledJournal();
     ask(journal, 's1', 6);
     journal.settle(['s1', 's2'], PUT);
     ask(journal, 's2', 7);
     confirm(journal, 's1', 6);
-    expect(judged(readIndex(), journal)).toBeNull();
+    expect(firstViolation(readIndex(), journal)).toBeNull();
   });
 
   test('a deposed leader confirms itself', () => {
-    const journal = settled();
+    const journal = settledJournal();
     journal.elect('s2', 7, ['s3'], 6);
     journal.settle(['s2', 's3'], [7, 7, '']);
     const asked = ask(journal, 's1', 6);
     const confirmed = confirm(journal, 's1', 6);
-    const found = judged(readIndex(), journal);
+    const found = firstViolation(readIndex(), journal);
     expect(found?.text).toMatch(/S1.*6.*7/);
     expect(found?.witnesses.slice(0, 2)).toEqual([confirmed, asked]);
   });
 
   test('a new leader that has committed nothing yet does not know what is committed', () => {
-    const journal = settled();
+    const journal = settledJournal();
     journal.settle(['s1', 's2'], PUT);
     journal.store('s3', PUT);
     journal.elect('s3', 7, ['s2'], 7);
     ask(journal, 's3', 6);
     confirm(journal, 's3', 6);
-    expect(judged(readIndex(), journal)?.facts).toMatchObject({
+    expect(firstViolation(readIndex(), journal)?.facts).toMatchObject({
       node: 's3',
       index: 6,
       committed: 7,
@@ -114,40 +114,40 @@ describe('R15 read index', () => {
   });
 
   test('the store serves an earlier index than the call needs', () => {
-    const journal = settled();
+    const journal = settledJournal();
     journal.settle(['s1', 's2', 's3'], PUT);
     get(journal, 's1', 1);
     serve(journal, 's1', { index: 6, call: 1 });
-    expect(judged(readIndex(), journal)?.facts).toMatchObject({ index: 6, committed: 7 });
+    expect(firstViolation(readIndex(), journal)?.facts).toMatchObject({ index: 6, committed: 7 });
   });
 
   test('the store serves before it has applied', () => {
-    const journal = settled();
+    const journal = settledJournal();
     journal.store('s1', PUT);
     journal.store('s2', PUT);
     journal.commit('s1', 7, 6, 'quorum');
     get(journal, 's1', 1);
     serve(journal, 's1', { index: 7, call: 1 });
-    expect(judged(readIndex(), journal)?.text).toMatch(/S1.*7.*6/);
+    expect(firstViolation(readIndex(), journal)?.text).toMatch(/S1.*7.*6/);
   });
 
   test('a replica asks its leader, and answers as of what it was told', () => {
-    const journal = settled();
+    const journal = settledJournal();
     journal.settle(['s1', 's2', 's3'], PUT);
     get(journal, 's3', 1);
     serve(journal, 's3', { index: 7, call: 1, path: 'replica' });
-    expect(judged(readIndex(), journal)).toBeNull();
+    expect(firstViolation(readIndex(), journal)).toBeNull();
     get(journal, 's3', 2);
     serve(journal, 's3', { index: 6, call: 2, path: 'replica' });
-    expect(judged(readIndex(), journal)?.facts).toMatchObject({ index: 6, committed: 7 });
+    expect(firstViolation(readIndex(), journal)?.facts).toMatchObject({ index: 6, committed: 7 });
   });
 
   test('a leader with a lease answers from what it has applied', () => {
-    const journal = settled();
+    const journal = settledJournal();
     for (const node of ['s1', 's2']) journal.store(node, PUT);
     journal.commit('s1', 7, 6, 'quorum');
     get(journal, 's1', 1);
     serve(journal, 's1', { index: 6, call: 1, path: 'local' });
-    expect(judged(readIndex(), journal)).toBeNull();
+    expect(firstViolation(readIndex(), journal)).toBeNull();
   });
 });

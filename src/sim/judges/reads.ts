@@ -3,15 +3,15 @@
 import { phrase } from '../../base/phrase.ts';
 import { outsideCall } from '../../tikv/client/outside.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
-import type { Message } from '../../tikv/node/message.ts';
+import type { NodeMessage } from '../../tikv/node/message.ts';
 import { isBlindWrite } from '../../tikv/raftstore/message.ts';
 import type { RecordId } from '../record-id.ts';
 import type { JournalRecord } from '../record.ts';
 import type { RegionPast } from './raft-past.ts';
-import { called, judgeOf, type Finding, type Judge } from './judge.ts';
+import { nodeLabel, judgeOf, type Finding, type Judge } from './judge.ts';
 import {
   checkAnswer,
-  excuseLoss,
+  exemptLoss,
   newRegisters,
   noteCall,
   noteFailure,
@@ -19,7 +19,7 @@ import {
 } from './wire-registers.ts';
 
 /** The Region's highest commit index when a read began. */
-interface Asked {
+interface ReadStart {
   readonly region: RegionId;
   readonly committed: number;
   readonly committedBy: RecordId | null;
@@ -28,15 +28,15 @@ interface Asked {
 }
 
 /** The maximum number of pending reads to track, since responses may be lost. The oldest is evicted first. */
-const ASKED_MAX = 10_000;
+const PENDING_READS_MAX = 10_000;
 
 /**
  * Checked twice: for the ReadIndex round (`raft/read-index-…`), and from the client's call until the store reads its
  * data, which must be applied that far. In a playground, the values in raw responses are checked too.
  */
 export function readIndex(): Judge {
-  const rounds = new Map<string, Asked>();
-  const calls = new Map<string, Asked>();
+  const rounds = new Map<string, ReadStart>();
+  const calls = new Map<string, ReadStart>();
   const memory = { rounds, calls, registers: null as Registers | null };
   return judgeOf({
     id: 'inv:R15',
@@ -57,7 +57,7 @@ export function readIndex(): Judge {
     memory,
     forget(_, losses) {
       const { registers } = memory;
-      if (registers !== null) for (const loss of losses) excuseLoss(registers, loss);
+      if (registers !== null) for (const loss of losses) exemptLoss(registers, loss);
     },
     find(record, past) {
       const { event } = record;
@@ -99,27 +99,27 @@ export function readIndex(): Judge {
           rounds.delete(`${node} ${event.from} ${event.ctx}`);
           return null;
         case 'raft/read-index-confirmed': {
-          const asked = taken(rounds, `${node} ${event.from} ${event.ctx}`);
-          return behind(asked, { node, region: event.region, index: event.index });
+          const start = taken(rounds, `${node} ${event.from} ${event.ctx}`);
+          return staleReadFinding(start, { node, region: event.region, index: event.index });
         }
         case 'raftstore/read-served': {
           const { region, readIndex: index } = event;
-          const asked = taken(calls, `${event.client} ${event.request}`);
+          const start = taken(calls, `${event.client} ${event.request}`);
           const applied = past.peer(region, node)?.applied ?? index;
           if (applied < index)
             return {
               says: phrase(
                 '{store} answered a read as of entry {index}, but has applied only up to entry {applied}.',
-                { store: called(node), index, applied },
+                { store: nodeLabel(node), index, applied },
               ),
               facts: { node, region, index, applied },
-              witnesses: [asked?.by],
+              witnesses: [start?.by],
             };
           // A lease read asks no other peer, and no client knows of an entry that is committed but not yet applied.
           // A stale read is behind on purpose.
           return event.path === 'local' || event.path === 'stale'
             ? null
-            : behind(asked, { node, region, index });
+            : staleReadFinding(start, { node, region, index });
         }
       }
     },
@@ -129,24 +129,24 @@ export function readIndex(): Judge {
 function checkWire(
   registers: Registers,
   record: JournalRecord,
-  { to, message }: { readonly to: string; readonly message: Message },
+  { to, message }: { readonly to: string; readonly message: NodeMessage },
 ): Finding | null {
   if (message.type === 'kv-request') noteCall(registers, record, message);
   return message.type === 'kv-response' ? checkAnswer(registers, record, { to, ...message }) : null;
 }
 
-type Call = Extract<Message, { type: 'kv-request' | 'txn-request' }>;
-type Answer = Extract<Message, { type: 'kv-response' | 'txn-response' }>;
+type Call = Extract<NodeMessage, { type: 'kv-request' | 'txn-request' }>;
+type Answer = Extract<NodeMessage, { type: 'kv-response' | 'txn-response' }>;
 
-const isCall = (message: Message): message is Call =>
+const isCall = (message: NodeMessage): message is Call =>
   message.type === 'txn-request' ||
   (message.type === 'kv-request' && !isBlindWrite(message.request));
 
-const isAnswer = (message: Message): message is Answer =>
+const isAnswer = (message: NodeMessage): message is Answer =>
   message.type === 'kv-response' || message.type === 'txn-response';
 
 function note(
-  map: Map<string, Asked>,
+  map: Map<string, ReadStart>,
   key: string,
   { at, id }: JournalRecord,
   region?: RegionPast,
@@ -155,30 +155,30 @@ function note(
   const { committed } = region;
   const committedBy = committed.at(committed.last)?.by ?? null;
   map.set(key, { region: region.id, committed: committed.last, committedBy, at, by: id });
-  if (map.size <= ASKED_MAX) return;
+  if (map.size <= PENDING_READS_MAX) return;
   for (const oldest of map.keys()) {
     map.delete(oldest);
     return;
   }
 }
 
-function taken(map: Map<string, Asked>, key: string): Asked | undefined {
-  const asked = map.get(key);
+function taken(map: Map<string, ReadStart>, key: string): ReadStart | undefined {
+  const start = map.get(key);
   map.delete(key);
-  return asked;
+  return start;
 }
 
-function behind(
-  asked: Asked | undefined,
+function staleReadFinding(
+  start: ReadStart | undefined,
   { node, region, index }: { node: string; region: number; index: number },
 ): Finding | null {
-  if (asked === undefined || index >= asked.committed) return null;
+  if (start === undefined || index >= start.committed) return null;
   return {
     says: phrase(
       '{store} answered a read as of entry {index}, but entry {committed} was already committed when the read began.',
-      { store: called(node), index, committed: asked.committed },
+      { store: nodeLabel(node), index, committed: start.committed },
     ),
-    facts: { node, region, index, committed: asked.committed, askedAt: asked.at },
-    witnesses: [asked.by, asked.committedBy],
+    facts: { node, region, index, committed: start.committed, askedAt: start.at },
+    witnesses: [start.by, start.committedBy],
   };
 }

@@ -6,15 +6,15 @@ import type { Steps } from '../../base/steps.ts';
 import type { OperationEntry } from './operation-history.ts';
 
 /** Null means that the key does not exist. */
-export type Value = Bytes | null;
+export type RegisterValue = Bytes | null;
 
 /** An operation's precondition and effect. A missing field means no requirement or no change. */
-export interface Step {
+export interface RegisterStep {
   /** The operation takes effect only while the register holds this value. */
-  readonly needs?: Value;
+  readonly needs?: RegisterValue;
   /** The operation takes effect only while the register holds any other value. */
-  readonly refuses?: Value;
-  readonly sets?: Value;
+  readonly refuses?: RegisterValue;
+  readonly sets?: RegisterValue;
 }
 
 export interface RegisterOp {
@@ -22,7 +22,7 @@ export interface RegisterOp {
   readonly call: number;
   /** Null if the operation may take effect at any time after its call, or never. */
   readonly end: number | null;
-  readonly step: Step;
+  readonly step: RegisterStep;
 }
 
 /** Each key that the operation history names, with the operations on that key alone. */
@@ -56,7 +56,7 @@ export function registerOps(key: Bytes, entries: readonly OperationEntry[]): Reg
 }
 
 /** What the operation does to the key. Null if it neither changes nor reveals anything. */
-function stepOf(key: Bytes, entry: OperationEntry): Step | null {
+function stepOf(key: Bytes, entry: OperationEntry): RegisterStep | null {
   if (entry.status === 'fail') return null;
   const known = entry.status === 'ok';
   switch (entry.operation) {
@@ -86,7 +86,7 @@ type Scan = Extract<OperationEntry, { operation: 'scan' }>;
 const scanned = new WeakMap<Scan, ReadonlyMap<Bytes, Bytes>>();
 
 /** Returns the scan's value for the key. The result under test may be unsorted, so a binary search would not work. */
-export function scannedValue(scan: Scan, key: Bytes): Value {
+export function scannedValue(scan: Scan, key: Bytes): RegisterValue {
   if (!scanned.has(scan)) scanned.set(scan, new Map(scan.value?.toReversed()));
   return scanned.get(scan)?.get(key) ?? null;
 }
@@ -108,16 +108,16 @@ function withoutUnseen(ops: readonly RegisterOp[]): RegisterOp[] {
   return ops.filter(({ end, step }) => end !== null || isUsed(step, uses));
 }
 
-const isUsed = ({ sets }: Step, uses: ReadonlyMap<Value, number>): boolean =>
+const isUsed = ({ sets }: RegisterStep, uses: ReadonlyMap<RegisterValue, number>): boolean =>
   sets !== undefined && uses.has(sets);
 
 /**
  * The last moment at which a client may read each value: the end of the last operation that saw it, or that leads to
  * such a value and may still happen.
  */
-export function lastUses(ops: readonly RegisterOp[]): Map<Value, number> {
-  const uses = new Map<Value, number>();
-  const extend = (value: Value | undefined, until: number): boolean => {
+export function lastUses(ops: readonly RegisterOp[]): Map<RegisterValue, number> {
+  const uses = new Map<RegisterValue, number>();
+  const extend = (value: RegisterValue | undefined, until: number): boolean => {
     if (value === undefined || until <= (uses.get(value) ?? -1)) return false;
     uses.set(value, until);
     return true;

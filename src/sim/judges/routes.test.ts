@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { judged, HandJournal } from '../../testing/fixtures/hand-journal.ts';
+import { firstViolation, HandJournal } from '../../testing/fixtures/hand-journal.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 import { WORLD } from '../record-id.ts';
 import { routeMonotonic } from './routes.ts';
@@ -32,7 +32,7 @@ class Heard extends HandJournal {
   }
 }
 
-const objection = (journal: HandJournal) => judged(routeMonotonic(), journal);
+const objection = (journal: HandJournal) => firstViolation(routeMonotonic(), journal);
 
 describe('PD’s routes', () => {
   test('go on by splits, members and elections', () => {

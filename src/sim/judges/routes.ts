@@ -8,18 +8,18 @@ import { regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
 import { judgeOf, type Finding, type Judge } from './judge.ts';
 
-interface Known {
+interface KnownRegion {
   readonly region: Region;
   /** 0 after PD restarts, because terms are kept only in memory. */
   readonly term: number;
   readonly by: RecordId;
 }
 
-type Tree = ReadonlyMap<RegionId, Known>;
+type Tree = ReadonlyMap<RegionId, KnownRegion>;
 
 /** An update that has not reached the disk. `write` is null if the next write will carry it. */
 interface Staged {
-  readonly known: Known;
+  readonly known: KnownRegion;
   readonly write: number | null;
 }
 
@@ -30,7 +30,7 @@ export function routeMonotonic(): Judge {
     staged: [] as readonly Staged[],
     isGroup: false,
   };
-  const learn = (known: Known): Finding | null => {
+  const learn = (known: KnownRegion): Finding | null => {
     const before = newerThan(memory.tree, known);
     memory.tree = withKnown(memory.tree, known);
     if (!memory.isGroup) memory.staged = [...memory.staged, { known, write: null }];
@@ -103,7 +103,7 @@ const named = (staged: Staged, write: number): Staged =>
   staged.write === null ? { ...staged, write } : staged;
 
 /** Adds a Region to the tree and removes any others that overlap it. */
-function withKnown(tree: Tree, known: Known): Tree {
+function withKnown(tree: Tree, known: KnownRegion): Tree {
   const { id } = known.region;
   const others = [...tree].filter(
     ([other, { region }]) => other !== id && !regionsOverlap(region, known.region),
@@ -112,7 +112,7 @@ function withKnown(tree: Tree, known: Known): Tree {
 }
 
 /** Finds a newer entry that PD already had and should have kept. */
-function newerThan(tree: Tree, { region, term }: Known): Known | undefined {
+function newerThan(tree: Tree, { region, term }: KnownRegion): KnownRegion | undefined {
   const { version, confVer } = region.epoch;
   return [...tree.values()].find((known) => {
     const { epoch } = known.region;
@@ -122,7 +122,7 @@ function newerThan(tree: Tree, { region, term }: Known): Known | undefined {
   });
 }
 
-function wentBack(before: Known, now: Known): Finding {
+function wentBack(before: KnownRegion, now: KnownRegion): Finding {
   return {
     says: phrase('PD replaced {before} with {after}, which is older.', {
       before: words(before),
@@ -133,9 +133,9 @@ function wentBack(before: Known, now: Known): Finding {
   };
 }
 
-const marks = ({ region: { epoch }, term }: Known) => [epoch.version, epoch.confVer, term];
+const marks = ({ region: { epoch }, term }: KnownRegion) => [epoch.version, epoch.confVer, term];
 
-const words = ({ region: { id, epoch }, term }: Known): Phrase =>
+const words = ({ region: { id, epoch }, term }: KnownRegion): Phrase =>
   phrase('Region {region} in version {version} with conf_ver {confVer} and term {term}', {
     region: id,
     version: epoch.version,

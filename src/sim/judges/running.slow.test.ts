@@ -2,7 +2,7 @@
 // The faults target elections: the cluster is partitioned, a store on each side campaigns, and clients reach every store.
 
 import { describe, expect, test } from 'vitest';
-import { below, between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
+import { below, between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
 import { QUIET_PD } from '../../storm/run/quiet-pd.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
 import type { NodeId } from '../../tikv/ids.ts';
@@ -100,9 +100,9 @@ function* sides(rng: Rng, nodes: readonly NodeId[]): Generator<Command> {
     .map(([, node]) => node);
   const first = below(rng, nodes.length);
   const groups = [order.slice(0, first), order.slice(first)];
-  if (first > 0) yield { type: 'partition', groups, oneWay: luck(rng, 250_000) };
+  if (first > 0) yield { type: 'partition', groups, oneWay: chance(rng, 250_000) };
   if (below(rng, 8) === 0) yield { type: 'kill', node: pick(rng, nodes) };
-  for (const node of nodes) if (luck(rng, 500_000)) yield { type: 'restart', node };
+  for (const node of nodes) if (chance(rng, 500_000)) yield { type: 'restart', node };
 }
 
 function* doubling(nodes: readonly NodeId[]): Generator<Command> {

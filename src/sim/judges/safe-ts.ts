@@ -12,17 +12,17 @@ import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import { boundOf, keyOfBound } from '../../tikv/raftstore/key-space.ts';
 import { regionHolds, regionsOverlap, type Bounds } from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
-import { called, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
-import type { Holding } from './losses.ts';
+import { nodeLabel, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
+import type { ReplicaContents } from './losses.ts';
 import type { RaftPast } from './raft-past.ts';
-import { isData, type Told } from './txn-past.ts';
+import { isData, type EventOfType } from './txn-past.ts';
 import { isRewrite, txnWords } from './txns.ts';
 
 /** A replica's safe-ts, and the replica's contents when it was set. */
 interface Claim {
   readonly region: RegionId;
   readonly safeTs: Ts;
-  readonly held: Holding;
+  readonly held: ReplicaContents;
   readonly by: RecordId;
 }
 
@@ -106,7 +106,13 @@ function missingCommit(claim: Claim, past: RaftPast, excused: ReadonlySet<Ts>): 
     return {
       says: phrase(
         '{store} has the safe-ts {safeTs} for {key}, but lacks what {txn} committed at {ts}.',
-        { store: called(by.node), safeTs, key: printable(key), txn: txnWords(past, startTs), ts },
+        {
+          store: nodeLabel(by.node),
+          safeTs,
+          key: printable(key),
+          txn: txnWords(past, startTs),
+          ts,
+        },
       ),
       facts: { node: by.node, region, key, safeTs, commitTs: ts },
       witnesses: [missed.by],
@@ -117,7 +123,7 @@ function missingCommit(claim: Claim, past: RaftPast, excused: ReadonlySet<Ts>): 
 
 /** No replica has this commit yet, so no safe-ts may cover its timestamp. */
 function lateCommit(
-  event: Told<'mvcc/write-written'>,
+  event: EventOfType<'mvcc/write-written'>,
   claims: Iterable<Claim>,
   past: RaftPast,
 ): Finding | null {
@@ -134,7 +140,7 @@ function lateCommit(
         txn,
         key: printable(key),
         ts,
-        store: called(by.node),
+        store: nodeLabel(by.node),
         safeTs,
       }),
       facts: { node: by.node, region, key, safeTs, commitTs: ts },

@@ -42,7 +42,7 @@ export function noteReplicas(keys: SurvivingKeys, { event, id }: JournalRecord):
     const held = replicas.get(id.node) ?? new Map<RegionId, Region>();
     replicas.set(id.node, held.set(region.id, region));
   };
-  if (keys.isCollecting) noteLastOrders(keys, id.node, event);
+  if (keys.isCollecting) noteLateRemovals(keys, id.node, event);
   switch (event.type) {
     case 'raftstore/peer-started':
       return hold(event.region);
@@ -83,7 +83,7 @@ export function noteReplicas(keys: SurvivingKeys, { event, id }: JournalRecord):
  * A committed removal or a leader's snapshot takes keys from a survivor regardless of any recovery. So does a removal
  * notice that the survivor may still trust.
  */
-function noteLastOrders(keys: SurvivingKeys, store: NodeId, event: JournalRecord['event']): void {
+function noteLateRemovals(keys: SurvivingKeys, store: NodeId, event: JournalRecord['event']): void {
   const isRemoval =
     event.type === 'raftstore/peer-destroyed' &&
     (event.reason === 'removed' || (keys.isEarly && event.reason === 'told'));

@@ -10,7 +10,7 @@ import type { TxnRequest } from '../../tikv/txn/request.ts';
 import type { JournalRecord, LoomEvent } from '../record.ts';
 import type { RecordId } from '../record-id.ts';
 
-export type Told<T extends LoomEvent['type']> = Extract<LoomEvent, { readonly type: T }>;
+export type EventOfType<T extends LoomEvent['type']> = Extract<LoomEvent, { readonly type: T }>;
 
 export interface LockPast {
   readonly startTs: Ts;
@@ -240,7 +240,7 @@ const ROLLED_BACK: ReadonlySet<string> = new Set(['TtlExpire', 'LockNotExist', '
 
 function lockWritten(
   past: TxnsPast,
-  event: Told<'mvcc/lock-written'>,
+  event: EventOfType<'mvcc/lock-written'>,
   by: RecordId,
   n: number,
 ): void {
@@ -259,7 +259,7 @@ function lockWritten(
 
 function writeWritten(
   past: TxnsPast,
-  event: Told<'mvcc/write-written'>,
+  event: EventOfType<'mvcc/write-written'>,
   by: RecordId,
   n: number,
 ): void {
@@ -289,7 +289,12 @@ function put(writes: WritePast[], write: WritePast): void {
   if (writes.length > WRITES_MAX) writes.splice(writes[0] === write ? 1 : 0, 1);
 }
 
-function keyRead(past: TxnsPast, read: Told<'mvcc/key-read'>, by: RecordId, n: number): void {
+function keyRead(
+  past: TxnsPast,
+  read: EventOfType<'mvcc/key-read'>,
+  by: RecordId,
+  n: number,
+): void {
   const { key, readTs } = read;
   if (readTs === 'max' || past.madeUp.has(readTs)) return;
   const known = keyPast(past, key);

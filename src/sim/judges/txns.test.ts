@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { judged, objections } from '../../testing/fixtures/hand-journal.ts';
+import { firstViolation, failedJudges } from '../../testing/fixtures/hand-journal.ts';
 import { TxnJournal } from '../../testing/fixtures/txn-journal.ts';
 import { allOrNothing, asyncCommit, oneCommitTs, oneOutcome, primaryDecides } from './txns.ts';
 
@@ -20,7 +20,7 @@ test('a transaction commits, another one is rolled back', () => {
   journal.commitKey('b', [10, 20]);
   journal.lock('a', 30);
   journal.rollbackKey('a', 30);
-  expect(objections(journal)).toEqual([]);
+  expect(failedJudges(journal)).toEqual([]);
 });
 
 test('replicas repeat what the first one has done', () => {
@@ -30,7 +30,7 @@ test('replicas repeat what the first one has done', () => {
   journal.lock('a', 10, {}, 's2');
   journal.write('a', [10, 20], {}, 's2');
   journal.unlock('a', 's2');
-  expect(objections(journal)).toEqual([]);
+  expect(failedJudges(journal)).toEqual([]);
 });
 
 describe('M3 one outcome', () => {
@@ -39,7 +39,7 @@ describe('M3 one outcome', () => {
     const rollback = journal.rollbackKey('a', 10);
     journal.lock('a', 10);
     journal.commitKey('a', [10, 20]);
-    const found = judged(oneOutcome(), journal);
+    const found = firstViolation(oneOutcome(), journal);
     expect(found?.text).toMatch(/c1’s transaction t5/);
     expect(found?.witnesses[1]).toEqual(rollback);
   });
@@ -49,9 +49,9 @@ describe('M3 one outcome', () => {
     journal.put('a', [10, 20]);
     journal.put('a', [30, 40]);
     journal.write('a', [30, 40], { overlappedRollback: true });
-    expect(judged(oneOutcome(), journal)).toBeNull();
+    expect(firstViolation(oneOutcome(), journal)).toBeNull();
     journal.write('a', [10, 10], { writeType: 'Rollback' });
-    expect(judged(oneOutcome(), journal)?.text).toMatch(/T10/);
+    expect(firstViolation(oneOutcome(), journal)?.text).toMatch(/T10/);
   });
 });
 
@@ -59,7 +59,7 @@ describe('M4 primary first', () => {
   test('a secondary commits on its own', () => {
     const journal = prewritten();
     journal.commitKey('b', [10, 20]);
-    expect(judged(primaryDecides(), journal)?.text).toMatch(/c1’s transaction t5/);
+    expect(firstViolation(primaryDecides(), journal)?.text).toMatch(/c1’s transaction t5/);
   });
 
   test('one entry may commit both, in any order', () => {
@@ -67,13 +67,13 @@ describe('M4 primary first', () => {
     journal.write('b', [10, 20]);
     journal.write('a', [10, 20]);
     journal.applied();
-    expect(judged(primaryDecides(), journal)).toBeNull();
+    expect(firstViolation(primaryDecides(), journal)).toBeNull();
   });
 
   test('an async commit has no such order', () => {
     const journal = prewritten({ useAsyncCommit: true, secondaries: ['b'] });
     journal.commitKey('b', [10, 11]);
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
   });
 });
 
@@ -82,21 +82,24 @@ describe('M5 all or nothing', () => {
     const journal = prewritten();
     journal.commitKey('a', [10, 20]);
     journal.rollbackKey('b', 10);
-    expect(judged(allOrNothing(), journal)?.text).toMatch(/c1’s transaction t5/);
+    expect(firstViolation(allOrNothing(), journal)?.text).toMatch(/c1’s transaction t5/);
   });
 
   test('what a client was told is not taken back', () => {
     const journal = prewritten({ useAsyncCommit: true, secondaries: ['b'] });
     journal.endTxn(10, 11);
     journal.rollbackKey('b', 10);
-    expect(judged(allOrNothing(), journal)?.facts).toMatchObject({ key: 'b', commitTs: 11 });
+    expect(firstViolation(allOrNothing(), journal)?.facts).toMatchObject({
+      key: 'b',
+      commitTs: 11,
+    });
   });
 
   test('it commits after one of its keys was rolled back', () => {
     const journal = prewritten();
     journal.rollbackKey('b', 10);
     journal.commitKey('a', [10, 20]);
-    expect(judged(allOrNothing(), journal)?.text).toMatch(/c1’s transaction t5/);
+    expect(firstViolation(allOrNothing(), journal)?.text).toMatch(/c1’s transaction t5/);
   });
 });
 
@@ -104,7 +107,7 @@ test('M6 one commit_ts', () => {
   const journal = prewritten();
   journal.commitKey('a', [10, 20]);
   journal.commitKey('b', [10, 21]);
-  expect(judged(oneCommitTs(), journal)?.text).toMatch(/c1’s transaction t5.*21.*20/);
+  expect(firstViolation(oneCommitTs(), journal)?.text).toMatch(/c1’s transaction t5.*21.*20/);
 });
 
 describe('M12 async commit', () => {
@@ -113,12 +116,12 @@ describe('M12 async commit', () => {
     const journal = prewritten({ ...async, minCommitTs: 15 });
     journal.lock('b', 10, { ...async, primary: 'a', secondaries: [], minCommitTs: 17 });
     journal.commitKey('a', [10, 15]);
-    expect(judged(asyncCommit(), journal)?.text).toMatch(/c1’s transaction t5.*15.*17/);
+    expect(firstViolation(asyncCommit(), journal)?.text).toMatch(/c1’s transaction t5.*15.*17/);
   });
 
   test('a key was never locked', () => {
     const journal = prewritten({ useAsyncCommit: true, secondaries: ['b', 'c'] });
     journal.commitKey('a', [10, 11]);
-    expect(judged(asyncCommit(), journal)?.text).toMatch(/c1’s transaction t5/);
+    expect(firstViolation(asyncCommit(), journal)?.text).toMatch(/c1’s transaction t5/);
   });
 });

@@ -7,10 +7,10 @@ import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { RecordId } from '../record-id.ts';
 import type { RaftPast } from './raft-past.ts';
 import { judgeOf, type Finding, type Judge } from './judge.ts';
-import type { KeyPast, Told, TxnPast } from './txn-past.ts';
+import type { KeyPast, EventOfType, TxnPast } from './txn-past.ts';
 
 /** A record in the `write` column family as first applied, with what was known about its key and transaction. */
-export interface Written {
+export interface AppliedWriteRecord {
   readonly key: Bytes;
   readonly ts: Ts;
   readonly startTs: Ts;
@@ -22,10 +22,13 @@ export interface Written {
 }
 
 /** Whether a rollback is being merged into an existing commit record. Only such a record gets a GC fence. */
-export const isRewrite = (event: Told<'mvcc/write-written'>, on: KeyPast | undefined): boolean => {
+export const isRewrite = (
+  event: EventOfType<'mvcc/write-written'>,
+  on: KeyPast | undefined,
+): boolean => {
   if (!event.overlappedRollback) return false;
-  const stood = on?.writes.find(({ ts }) => ts === tsOf(event.commitTs));
-  return stood === undefined ? event.gcFence !== null : stood.startTs === tsOf(event.startTs);
+  const existing = on?.writes.find(({ ts }) => ts === tsOf(event.commitTs));
+  return existing === undefined ? event.gcFence !== null : existing.startTs === tsOf(event.startTs);
 };
 
 /** Builds a judge (invariant checker) for writes to the `write` column family. */
@@ -33,7 +36,7 @@ export const judgeOfWrites = (
   parts: Pick<Judge, 'id' | 'name'> & {
     /** A commit record rewritten to include a rollback is not a new commit, so only judges with this flag see it. */
     readonly judgesRollbacks?: true;
-    readonly find: (write: Written, past: RaftPast) => Finding | null;
+    readonly find: (write: AppliedWriteRecord, past: RaftPast) => Finding | null;
   },
 ): Judge =>
   judgeOf({
@@ -57,7 +60,7 @@ export const txnWords = (past: RaftPast, startTs: Ts): Phrase | string =>
   past.txns.txns.get(startTs)?.name ?? `T${startTs}`;
 
 /** The transaction that a record rolls back: its own, or the one whose rollback is folded into a commit. */
-const rolledBackBy = ({ type, ts, hasRollback }: Written): Ts | null =>
+const rolledBackBy = ({ type, ts, hasRollback }: AppliedWriteRecord): Ts | null =>
   type === 'Rollback' || hasRollback ? ts : null;
 
 export const oneOutcome = (): Judge =>

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { judged, objections } from '../../testing/fixtures/hand-journal.ts';
+import { firstViolation, failedJudges } from '../../testing/fixtures/hand-journal.ts';
 import { TxnJournal } from '../../testing/fixtures/txn-journal.ts';
 import {
   commitAfterReads,
@@ -14,24 +14,27 @@ describe('M7 version stays', () => {
     const journal = new TxnJournal();
     journal.put('a', [10, 20]);
     journal.write('a', [15, 20]);
-    expect(judged(versionStays(), journal)?.text).toMatch(/T15.*20.*T10/);
+    expect(firstViolation(versionStays(), journal)?.text).toMatch(/T15.*20.*T10/);
   });
 
   test('a rollback that nobody needs gives its place up, one of a primary does not', () => {
     const journal = new TxnJournal();
     journal.write('a', [20, 20], { writeType: 'Rollback' });
     journal.write('a', [15, 20]);
-    expect(judged(versionStays(), journal)).toBeNull();
+    expect(firstViolation(versionStays(), journal)).toBeNull();
     journal.write('a', [30, 30], { writeType: 'Rollback', protected: true });
     journal.write('a', [25, 30]);
-    expect(judged(versionStays(), journal)?.facts).toMatchObject({ startTs: 25, stood: 30 });
+    expect(firstViolation(versionStays(), journal)?.facts).toMatchObject({
+      startTs: 25,
+      stood: 30,
+    });
   });
 
   test('a commit record may replace the rollback of a primary if it carries that rollback', () => {
     const journal = new TxnJournal();
     journal.write('a', [30, 30], { writeType: 'Rollback', protected: true });
     journal.write('a', [25, 30], { overlappedRollback: true });
-    expect(judged(versionStays(), journal)).toBeNull();
+    expect(firstViolation(versionStays(), journal)).toBeNull();
   });
 });
 
@@ -42,7 +45,7 @@ describe('M8 no lost update', () => {
     journal.beginTxn(11, 'two', 'c2');
     journal.put('a', [10, 20]);
     journal.put('a', [11, 21]);
-    expect(judged(noLostUpdate(), journal)?.text).toMatch(
+    expect(firstViolation(noLostUpdate(), journal)?.text).toMatch(
       /c2’s transaction two.*c1’s transaction one/,
     );
   });
@@ -54,9 +57,12 @@ describe('M8 no lost update', () => {
     journal.commitKey('a', [30, 40], { writeType: 'Delete', shortValue: null });
     journal.read('a', 50, null);
     journal.write('a', [10, 20], { overlappedRollback: true, gcFence: 40 });
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
     journal.write('a', [11, 60], { overlappedRollback: true });
-    expect(judged(noLostUpdate(), journal)?.facts).toMatchObject({ startTs: 11, missed: 40 });
+    expect(firstViolation(noLostUpdate(), journal)?.facts).toMatchObject({
+      startTs: 11,
+      missed: 40,
+    });
   });
 
   test('a pessimistic transaction has seen what it has locked', () => {
@@ -65,7 +71,7 @@ describe('M8 no lost update', () => {
     journal.lock('a', 11, { lockType: 'Pessimistic', forUpdateTs: 25 });
     journal.lock('a', 11, { forUpdateTs: 25 });
     journal.commitKey('a', [11, 30]);
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
   });
 });
 
@@ -79,7 +85,7 @@ describe('M9 snapshot read', () => {
     journal.read('a', 19, null);
     journal.read('a', 39, 10);
     journal.read('a', 50, null);
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
   });
 
   test('a version is missed', () => {
@@ -87,7 +93,7 @@ describe('M9 snapshot read', () => {
     journal.put('a', [10, 20]);
     journal.put('a', [30, 40]);
     journal.read('a', 45, 10);
-    expect(judged(snapshotRead(), journal)?.text).toMatch(/45.*T10.*T30.*40/);
+    expect(firstViolation(snapshotRead(), journal)?.text).toMatch(/45.*T10.*T30.*40/);
   });
 
   test('a committed transaction is read through its lock', () => {
@@ -100,7 +106,7 @@ describe('M9 snapshot read', () => {
     const read = { region: 1, key: 'b', readTs: 25, found: true, commitTs: null, startTs: 10 };
     journal.tell('s1', { type: 'mvcc/key-read', ...read, verdicts: [] });
     journal.commitKey('b', [10, 20]);
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
   });
 
   test('an async commit is read through its lock before it has any record', () => {
@@ -110,7 +116,7 @@ describe('M9 snapshot read', () => {
     const blocked = { rule: 'mvcc/lock-blocks-read', holds: true, facts: { lockTs: 10 } };
     const read = { region: 1, key: 'a', readTs: 25, found: true, commitTs: null, startTs: 10 };
     journal.tell('s1', { type: 'mvcc/key-read', ...read, verdicts: [blocked] });
-    expect(objections(journal)).toEqual([]);
+    expect(failedJudges(journal)).toEqual([]);
   });
 
   test('a lock is passed whose transaction has committed', () => {
@@ -120,7 +126,10 @@ describe('M9 snapshot read', () => {
     journal.lock('b', 10, { primary: 'a' });
     journal.commitKey('a', [10, 20]);
     journal.read('b', 25, 5);
-    expect(judged(snapshotRead(), journal)?.facts).toMatchObject({ returned: 5, visible: 10 });
+    expect(firstViolation(snapshotRead(), journal)?.facts).toMatchObject({
+      returned: 5,
+      visible: 10,
+    });
   });
 });
 
@@ -130,14 +139,16 @@ test('M10 commit after reads', () => {
   journal.read('a', 50, 10);
   journal.lock('a', 30);
   journal.commitKey('a', [30, 45]);
-  expect(judged(commitAfterReads(), journal)?.text).toMatch(/T30.*45.*50/);
+  expect(firstViolation(commitAfterReads(), journal)?.text).toMatch(/T30.*45.*50/);
 });
 
 test('M15 sees acknowledged commits', () => {
   const journal = new TxnJournal();
   journal.endTxn(10, 20);
   journal.beginTxn(21, 'later');
-  expect(judged(seesAcknowledged(), journal)).toBeNull();
+  expect(firstViolation(seesAcknowledged(), journal)).toBeNull();
   journal.beginTxn(19, 'early', 'c2');
-  expect(judged(seesAcknowledged(), journal)?.text).toMatch(/c2’s transaction early.*19.*20/);
+  expect(firstViolation(seesAcknowledged(), journal)?.text).toMatch(
+    /c2’s transaction early.*19.*20/,
+  );
 });

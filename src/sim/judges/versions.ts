@@ -13,7 +13,7 @@ import {
   wrongTimestamp,
   type ReadingClient,
 } from './read-timestamps.ts';
-import { isData, visibleAt, type LockPast, type Told } from './txn-past.ts';
+import { isData, visibleAt, type LockPast, type EventOfType } from './txn-past.ts';
 import { judgeOfWrites, txnWords } from './txns.ts';
 
 /** A computed commit_ts may collide with a rollback that is unprotected, or that the commit record preserves. */
@@ -22,24 +22,24 @@ export const versionStays = (): Judge =>
     id: 'inv:M7',
     name: 'version-stays',
     find({ key, ts, startTs, hasRollback, on, txn }, past) {
-      const stood = on?.writes.find((write) => write.ts === ts);
-      if (stood === undefined || stood.startTs === startTs) return null;
-      if (stood.type === 'Rollback' && (!stood.isProtected || hasRollback)) return null;
+      const existing = on?.writes.find((write) => write.ts === ts);
+      if (existing === undefined || existing.startTs === startTs) return null;
+      if (existing.type === 'Rollback' && (!existing.isProtected || hasRollback)) return null;
       return {
         says: phrase('{txn} overwrites the version of {key} at {ts}, which {otherTxn} wrote.', {
           txn: txnWords(past, startTs),
           key: printable(key),
           ts,
-          otherTxn: txnWords(past, stood.startTs),
+          otherTxn: txnWords(past, existing.startTs),
         }),
         facts: {
           key,
           commitTs: ts,
           startTs,
-          stood: stood.startTs,
+          stood: existing.startTs,
           ...(txn?.unlocked.has(key) === true && { missingLock: true }),
         },
-        witnesses: [stood.by],
+        witnesses: [existing.by],
       };
     },
   });
@@ -86,7 +86,7 @@ export const noLostUpdate = (): Judge =>
   });
 
 /** Treats a lock as its future version if the read went through it or its transaction had committed by then. */
-function lockedVersion(past: RaftPast, lock: LockPast | null, read: Told<'mvcc/key-read'>) {
+function lockedVersion(past: RaftPast, lock: LockPast | null, read: EventOfType<'mvcc/key-read'>) {
   if (lock === null || !isData(lock)) return null;
   const { startTs, type, by } = lock;
   const txn = past.txns.txns.get(startTs);
@@ -116,7 +116,7 @@ export function snapshotRead(): Judge {
   });
 }
 
-function wrongVersion(event: Told<'mvcc/key-read'>, past: RaftPast): Finding | null {
+function wrongVersion(event: EventOfType<'mvcc/key-read'>, past: RaftPast): Finding | null {
   const { key, readTs, found } = event;
   const known = past.txns.keys.get(key);
   if (known === undefined || readTs === 'max' || past.txns.madeUp.has(readTs)) return null;
@@ -149,7 +149,7 @@ function wrongVersion(event: Told<'mvcc/key-read'>, past: RaftPast): Finding | n
 }
 
 /** Even where no older version is remembered, a read must not return one that was committed after its timestamp. */
-function fromTheFuture(read: Told<'mvcc/key-read'>, past: RaftPast): Finding | null {
+function fromTheFuture(read: EventOfType<'mvcc/key-read'>, past: RaftPast): Finding | null {
   const { key, readTs } = read;
   if (read.startTs === null) return null;
   const startTs = tsOf(read.startTs);
@@ -201,7 +201,7 @@ interface Acknowledged {
 }
 
 /** The commit timestamp that a store has confirmed to an outside program. 0 if the answer confirms none. */
-function confirmedIn({ answer }: Told<'client/outside-answered'>): Ts {
+function confirmedIn({ answer }: EventOfType<'client/outside-answered'>): Ts {
   if (answer.type !== 'txn-response' || !answer.result.ok) return 0;
   const { response } = answer.result;
   if (response.type === 'prewrite') return tsOf(response.onePcCommitTs);
@@ -209,7 +209,7 @@ function confirmedIn({ answer }: Told<'client/outside-answered'>): Ts {
 }
 
 /** A request with an explicit timestamp is a historical read. An outside program begins by asking PD for a timestamp. */
-function beginsNow(event: Told<'client/op-started' | 'client/outside-sent'>): boolean {
+function beginsNow(event: EventOfType<'client/op-started' | 'client/outside-sent'>): boolean {
   if (event.type === 'client/outside-sent')
     return event.message.type === 'pd-request' && event.message.call.type === 'tso';
   const { request } = event;
@@ -218,7 +218,7 @@ function beginsNow(event: Told<'client/op-started' | 'client/outside-sent'>): bo
 }
 
 function startIn(
-  event: Told<
+  event: EventOfType<
     'client/txn-begun' | 'client/read-ts-chosen' | 'client/op-ended' | 'client/outside-answered'
   >,
 ): Ts | null {
@@ -231,7 +231,7 @@ function startIn(
 }
 
 const staleStatement = (
-  { startTs, readTs }: Told<'client/read-ts-chosen'>,
+  { startTs, readTs }: EventOfType<'client/read-ts-chosen'>,
   { ts, by }: Acknowledged,
   past: RaftPast,
 ): Finding => ({

@@ -17,7 +17,7 @@ import { InvariantMonitor } from './invariant-monitor.ts';
 import { checkLinearizable } from './linearizable.ts';
 import {
   checkAnswer,
-  excuseLoss,
+  exemptLoss,
   newRegisters,
   noteCall,
   REGISTERS_MAX,
@@ -58,7 +58,7 @@ test('a recovery excuses only the keys of the range that lost something', () => 
   for (const key of ['a', 'z']) call(put(key, '1'))();
   const epoch = { version: 1, confVer: 1 };
   const region = { id: 1, startKey: '', endKey: boundOf('raw', 'm'), epoch, peers: [] };
-  excuseLoss(registers, { region, since: 0, until: 4, kept: null, isExact: true });
+  exemptLoss(registers, { region, since: 0, until: 4, kept: null, isExact: true });
   expect(call(get('a'))({ value: null })).toBeNull();
   expect(call(get('z'))({ value: null })).not.toBeNull();
 });

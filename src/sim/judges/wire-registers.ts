@@ -13,16 +13,16 @@ import type {
 } from '../../tikv/raftstore/message.ts';
 import type { RecordId } from '../record-id.ts';
 import type { JournalRecord } from '../record.ts';
-import { called, type Finding } from './judge.ts';
-import { isLostKey, type Loss } from './losses.ts';
-import type { Value } from './register.ts';
+import { nodeLabel, type Finding } from './judge.ts';
+import { isLostKey, type DataLoss } from './losses.ts';
+import type { RegisterValue } from './register.ts';
 
 /** Times are positions in the journal. Infinity means not yet, or never. */
 interface Write {
   /** The call that made the write, or empty for the key's initial value. */
   readonly call: string;
   /** Undefined if the value could be anything. */
-  value: Value | undefined;
+  value: RegisterValue | undefined;
   readonly begun: number;
   /** The time by which the write had certainly taken effect. */
   ended: number;
@@ -69,7 +69,7 @@ const WRITES_MAX = 256;
 /** A longer value is identified by its length and its two ends. A collision can only hide a violation. */
 const VALUE_MAX = 64;
 
-function brief(value: Value): Value {
+function abbreviated(value: RegisterValue): RegisterValue {
   if (value === null || value.length <= VALUE_MAX) return value;
   // Joining makes a new string, whereas a slice would keep the whole value in memory.
   return [value.slice(0, VALUE_MAX / 2), value.length, value.slice(-VALUE_MAX / 2)].join('...');
@@ -77,7 +77,7 @@ function brief(value: Value): Value {
 
 const newWrite = (
   call: string,
-  value: Value | undefined,
+  value: RegisterValue | undefined,
   begun: number,
   ended = Infinity,
 ): Write => ({
@@ -127,7 +127,7 @@ function add(register: Register, write: Write): void {
 }
 
 /** Returns the keys and values that a request writes, except for range deletes. */
-function writesOf(request: RawRequest): ReadonlyMap<Bytes, Value> {
+function writesOf(request: RawRequest): ReadonlyMap<Bytes, RegisterValue> {
   if ('value' in request) return new Map([[request.key, request.value]]);
   if (request.type === 'raw-delete') return new Map([[request.key, null]]);
   if (request.type === 'raw-batch-put') return new Map(request.pairs);
@@ -145,7 +145,7 @@ export function noteCall(registers: Registers, { n, id }: JournalRecord, message
   if (request.type === 'raw-batch-get')
     for (const key of request.keys) registerOf(registers, key, n);
   for (const [key, value] of writesOf(request))
-    add(registerOf(registers, key, n), newWrite(call, brief(value), n));
+    add(registerOf(registers, key, n), newWrite(call, abbreviated(value), n));
   if (request.type !== 'raw-delete-range' || request.space === 'txn') return;
   const range = { from: request.startKey, to: request.endKey, begun: n };
   if (ranges.size < RANGES_MAX) ranges.set(call, range);
@@ -174,14 +174,14 @@ function close(registers: Registers, call: string, { request }: Call): Register[
 
 /** Records that the call certainly had no effect. */
 export function noteFailure(registers: Registers, call: string): void {
-  const asked = registers.calls.get(call);
-  if (asked === undefined) return;
-  for (const register of close(registers, call, asked))
+  const pending = registers.calls.get(call);
+  if (pending === undefined) return;
+  for (const register of close(registers, call, pending))
     register.writes = register.writes.filter((write) => write.call !== call);
 }
 
 /** An unsafe recovery loses confirmed writes, so from here on each key of that range may hold anything. */
-export function excuseLoss(registers: Registers, loss: Loss): void {
+export function exemptLoss(registers: Registers, loss: DataLoss): void {
   for (const [key, register] of registers.keys) {
     if (!isLostKey(loss, 'raw', key)) continue;
     if (register.isCleared) addOpenRanges(registers, key, register);
@@ -196,8 +196,8 @@ export function checkAnswer(
   { to, result, id }: KvResponse & { readonly to: string },
 ): Finding | null {
   const call = `${to} ${id}`;
-  const asked = registers.calls.get(call);
-  if (asked === undefined) return null;
+  const pending = registers.calls.get(call);
+  if (pending === undefined) return null;
   if (!result.ok) {
     if (result.error.type === 'UndeterminedResult') registers.calls.delete(call);
     else noteFailure(registers, call);
@@ -205,19 +205,23 @@ export function checkAnswer(
   }
   const { response } = result;
   if (response.type === 'raw-cas' && !response.succeeded) noteFailure(registers, call);
-  for (const [key, value] of readsOf(asked.request, response)) {
+  for (const [key, value] of readsOf(pending.request, response)) {
     const register = registers.keys.get(key);
-    if (register === undefined || asked.begun < register.since) continue;
+    if (register === undefined || pending.begun < register.since) continue;
     const swaps = response.type === 'raw-cas' && response.succeeded;
-    const found = checkRead(register, { call, key, value: brief(value), swaps, ...asked }, record);
+    const found = checkRead(
+      register,
+      { call, key, value: abbreviated(value), swaps, ...pending },
+      record,
+    );
     if (found !== null) return found;
   }
-  for (const register of close(registers, call, asked)) {
+  for (const register of close(registers, call, pending)) {
     const write = register.writes.find((each) => each.call === call);
     if (write === undefined) continue;
     write.ended = Math.min(write.ended, record.n);
     overwrite(register, (other) => other.ended < write.begun, record);
-    if (asked.request.type === 'raw-delete-range')
+    if (pending.request.type === 'raw-delete-range')
       register.isCleared =
         write.swappedBy === null &&
         register.writes.every((each) => (each.gone === Infinity) === (each === write));
@@ -226,7 +230,10 @@ export function checkAnswer(
 }
 
 /** A scan says nothing here about the keys that it did not return, because it ends with its Region. */
-function readsOf(request: RawRequest, response: RawResponse): Iterable<readonly [Bytes, Value]> {
+function readsOf(
+  request: RawRequest,
+  response: RawResponse,
+): Iterable<readonly [Bytes, RegisterValue]> {
   if (response.type === 'raw-get' && 'key' in request) return [[request.key, response.value]];
   if (response.type === 'raw-cas' && request.type === 'raw-cas')
     return [[request.key, response.succeeded ? request.previous : response.previous]];
@@ -239,32 +246,36 @@ function readsOf(request: RawRequest, response: RawResponse): Iterable<readonly 
 interface Read extends Call {
   readonly call: string;
   readonly key: Bytes;
-  readonly value: Value;
+  readonly value: RegisterValue;
   readonly swaps: boolean;
 }
 
 function checkRead(register: Register, read: Read, record: JournalRecord): Finding | null {
   const { key, value, begun, swaps } = read;
-  const alike = register.writes.filter(
+  const matching = register.writes.filter(
     (write) => write.call !== read.call && (write.value === undefined || write.value === value),
   );
-  const sources = alike.filter(({ gone, swappedBy }) => gone > begun && !(swaps && swappedBy));
+  const sources = matching.filter(({ gone, swappedBy }) => gone > begun && !(swaps && swappedBy));
   const [only] = sources;
   if (only === undefined) {
-    const stale = alike.at(-1);
+    const stale = matching.at(-1);
 
     return {
       says:
         value === null
           ? phrase(
               '{store} told {client} that {key} was not found, but the clients’ earlier answers rule that out.',
-              { store: called(record.id.node), client: called(read.by.node), key: printable(key) },
+              {
+                store: nodeLabel(record.id.node),
+                client: nodeLabel(read.by.node),
+                key: printable(key),
+              },
             )
           : phrase(
               '{store} told {client} that {key} was {value}, but the clients’ earlier answers rule that out.',
               {
-                store: called(record.id.node),
-                client: called(read.by.node),
+                store: nodeLabel(record.id.node),
+                client: nodeLabel(read.by.node),
                 key: printable(key),
                 value: printable(value),
               },

@@ -1,7 +1,7 @@
 // The client workload for a lost-majority storm (a randomized recovery test). Every value is written only once, as are
 // most raw keys, so the disks show afterward which writes survived.
 
-import { between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
+import { between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
 import type { ClientRequest, TxnMode } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { Storm } from '../run/storm-run.ts';
@@ -37,12 +37,12 @@ export class LossClients {
     const rng = this.#rng;
     const isIdle = (client: NodeId, most = 0): boolean =>
       world.nodes[client]?.status === 'up' && (world.clients[client]?.open.length ?? 0) <= most;
-    if (this.begins && isIdle(RAW_CLIENT, 2) && luck(rng, 250_000))
+    if (this.begins && isIdle(RAW_CLIENT, 2) && chance(rng, 250_000))
       await conductor.give({ type: 'request', client: RAW_CLIENT, request: this.#rawWrite() });
     for (const client of this.#modes.length === 0 ? [] : TXN_CLIENTS) {
-      const life = world.nodes[client]?.incarnation ?? 0;
+      const incarnation = world.nodes[client]?.incarnation ?? 0;
       const known = this.#scripts.get(client);
-      const script = known?.life === life ? known : { requests: [], life };
+      const script = known?.life === incarnation ? known : { requests: [], life: incarnation };
       this.#scripts.set(client, script);
       if (script.requests.length === 0 && this.begins && isIdle(client))
         script.requests = this.#transaction();
@@ -68,9 +68,9 @@ export class LossClients {
     const rng = this.#rng;
     const key = pick(rng, KEYS);
     const value = this.#value();
-    if (luck(rng, 80_000)) return { type: 'delete', key };
-    if (luck(rng, 850_000))
-      return { type: 'put', key: luck(rng, 400_000) ? key : key + value, value };
+    if (chance(rng, 80_000)) return { type: 'delete', key };
+    if (chance(rng, 850_000))
+      return { type: 'put', key: chance(rng, 400_000) ? key : key + value, value };
     const pairs = this.#someKeys().map((each) => [each + value, value] as const);
     return { type: 'batch-put', pairs };
   }
@@ -83,11 +83,11 @@ export class LossClients {
   #transaction(): ClientRequest[] {
     const rng = this.#rng;
     const keys = this.#someKeys();
-    if (luck(rng, 150_000)) return [{ type: 'read', keys, at: null }];
+    if (chance(rng, 150_000)) return [{ type: 'read', keys, at: null }];
     const mode = pick(rng, this.#modes);
     const locks: ClientRequest[] = mode.pessimistic ? [{ type: 'lock', keys, wait: 500 }] : [];
     // Now and then the first key is only locked, so that the primary has no value.
-    const written = keys.slice(Number(locks.length > 0 && keys.length > 1 && luck(rng, 150_000)));
+    const written = keys.slice(Number(locks.length > 0 && keys.length > 1 && chance(rng, 150_000)));
     const name = `t${this.#value()}`;
     return [
       { type: 'begin', name, ...mode },

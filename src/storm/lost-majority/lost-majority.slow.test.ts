@@ -8,7 +8,7 @@ import type {
 import type { TxnForecast } from '../../projections/topics/recovery/recovery-transactions.ts';
 import { runLostMajority } from './lost-majority.ts';
 import { drawLoss, type LossPlan } from './plan.ts';
-import { forecastProblems, type Trial } from '../recovery/oracle.ts';
+import { forecastProblems, type RecoveryEvidence } from '../recovery/oracle.ts';
 import { stormWithout } from '../storm-rules.ts';
 
 const SEEDS = [
@@ -47,7 +47,7 @@ const SEEDS = [
   730_522,
 ];
 
-const trials: Trial[] = [];
+const trials: RecoveryEvidence[] = [];
 const breaches: string[] = [];
 
 beforeAll(async () => {

@@ -3,8 +3,8 @@
 // afterward. It is kept short, because its bugs show up in only a few of thousands of seeds.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
-import { between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
-import { leaderOf, storesOf } from '../../projections/topics/cluster/questions.ts';
+import { between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
+import { leaderOf, storesOf } from '../../projections/topics/cluster/selectors.ts';
 import type { Command } from '../../sim/command.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
@@ -15,35 +15,39 @@ import { areAdjacent } from '../../tikv/raftstore/merge.ts';
 import { canElect } from '../../tikv/raftstore/recovery.ts';
 import { peerOn, regionHolds, type Region } from '../../tikv/raftstore/region.ts';
 import { KEYS, LossClients, RAW_CLIENT, TXN_CLIENTS } from './clients.ts';
-import { drawLoss, settingsFor, type Feature, type LossPlan, type Moment } from './plan.ts';
+import { drawLoss, settingsFor, type LossFeature, type LossPlan, type LossMoment } from './plan.ts';
 import {
   isGivenUp,
-  newsHolds,
+  removalNoticeHolds,
   planWith,
-  playTwist,
-  releaseNews,
-  TWIST_STORES,
-  type Twist,
-} from './twists.ts';
+  playStagedLoss,
+  releaseRemovalNotices,
+  STAGED_LOSS_STORES,
+  type StagedLoss,
+} from './staged-losses.ts';
 import { operationsLeft, servingStores } from '../run/progress.ts';
 import {
-  certainPromise,
+  certainForecast,
   leftoversOnDisks,
   placementProblems,
   projectionProblems,
-  promiseOf,
+  takeForecast,
   recoveryProblem,
-  resolvedRemains,
+  resolvedFinalState,
   unservedKeys,
-} from '../recovery/aftermath.ts';
+} from '../recovery/postconditions.ts';
 import { RecoveryLedger } from '../recovery/ledger.ts';
-import { forecastProblems, type Promised, type Trial } from '../recovery/oracle.ts';
-import { Storm, type Breach, type StormResult } from '../run/storm-run.ts';
-import type { Step } from '../run/strikes.ts';
+import {
+  forecastProblems,
+  type ForecastSnapshot,
+  type RecoveryEvidence,
+} from '../recovery/oracle.ts';
+import { Storm, type StormViolation, type StormResult } from '../run/storm-run.ts';
+import type { ProtocolStep } from '../run/fault-scheduler.ts';
 import { joining } from '../mixed/actions.ts';
 
 /** The survivor falls behind at one of these steps, and the majority dies at a later one. */
-const STEPS: Readonly<Record<Moment, readonly Step[]>> = {
+const STEPS: Readonly<Record<LossMoment, readonly ProtocolStep[]>> = {
   merge: [
     'raftstore/admin-proposed',
     'raftstore/merge-prepared',
@@ -61,7 +65,7 @@ const STEPS: Readonly<Record<Moment, readonly Step[]>> = {
 };
 
 /** The approximate number of steps that each operation takes with three replicas. */
-const STEPS_IN: Readonly<Record<Moment, number>> = { merge: 9, move: 18, split: 5, commit: 14 };
+const STEPS_IN: Readonly<Record<LossMoment, number>> = { merge: 9, move: 18, split: 5, commit: 14 };
 
 /** The interval between the clients' turns. */
 const ROUND: Micros = 40_000;
@@ -76,22 +80,22 @@ export interface LossOptions {
   readonly stores?: number | undefined;
   readonly broken?: readonly string[];
   /** Uses this staged loss instead of the moment and lag drawn from the seed. */
-  readonly twist?: Twist | undefined;
+  readonly twist?: StagedLoss | undefined;
   /** Replaces the plan that the seed draws. */
   readonly plan?: LossPlan;
   /** Skips replaying the recording. */
   readonly isRunOnce?: boolean;
   /** Receives the oracle's input, if the storm gets that far. */
-  readonly onTrial?: (trial: Trial) => void;
+  readonly onTrial?: (trial: RecoveryEvidence) => void;
 }
 
 export async function runLostMajority(options: LossOptions): Promise<StormResult> {
   const { seed, stores, broken = [], isRunOnce = seed % REPLAYED_ONE_IN !== 0 } = options;
-  const { twist } = options;
+  const { twist: staged } = options;
   const plan =
-    twist === undefined
+    staged === undefined
       ? (options.plan ?? drawLoss(seed, stores))
-      : planWith(twist, drawLoss(seed, TWIST_STORES));
+      : planWith(staged, drawLoss(seed, STAGED_LOSS_STORES));
   const ledger = new RecoveryLedger();
   const steps = { taken: 0 };
   const watch = (records: readonly JournalRecord[]): void => {
@@ -109,15 +113,15 @@ export async function runLostMajority(options: LossOptions): Promise<StormResult
   storm.recordsMax = RECORDS_MAX;
   const loss = new LostMajority(storm, { seed, plan, steps });
   await loss.prepare();
-  const failed = await (twist === undefined ? loss.strike() : loss.stage(twist));
+  const failed = await (staged === undefined ? loss.strike() : loss.stage(staged));
   const since = storm.conductor.now;
-  const promised = await loss.recover(failed);
+  const forecast = await loss.recover(failed);
   const stuck = await recoveryProblem(storm, since);
-  const found = stuck === null ? await loss.judge(ledger, promised, options.onTrial) : [stuck];
+  const found = stuck === null ? await loss.judge(ledger, forecast, options.onTrial) : [stuck];
   return storm.judged(found, isRunOnce);
 }
 
-interface Parts {
+interface LostMajorityOptions {
   readonly seed: number;
   readonly plan: LossPlan;
   /** How many of the moment's steps the nodes have taken. */
@@ -127,7 +131,7 @@ interface Parts {
 class LostMajority {
   readonly #storm: Storm;
   readonly #plan: LossPlan;
-  readonly #steps: Parts['steps'];
+  readonly #steps: LostMajorityOptions['steps'];
   readonly #rng: Rng;
   readonly #clients: LossClients;
   readonly #space: KeySpace;
@@ -139,7 +143,7 @@ class LostMajority {
   #changesLeft = 0;
   #changedAt: Micros = 0;
 
-  constructor(storm: Storm, { seed, plan, steps }: Parts) {
+  constructor(storm: Storm, { seed, plan, steps }: LostMajorityOptions) {
     this.#storm = storm;
     this.#plan = plan;
     this.#steps = steps;
@@ -149,7 +153,7 @@ class LostMajority {
     this.#key = pick(this.#rng, KEYS);
   }
 
-  #has(name: Feature): boolean {
+  #has(name: LossFeature): boolean {
     return this.#plan.features.includes(name);
   }
 
@@ -175,7 +179,7 @@ class LostMajority {
     return leaderOf(this.#storm.world, this.#region().id)?.store ?? null;
   }
 
-  #misplaced(): Breach[] {
+  #misplaced(): StormViolation[] {
     return placementProblems(this.#storm.world, this.#plan.replicas, Number(this.#has('learner')));
   }
 
@@ -226,8 +230,8 @@ class LostMajority {
     if (splits > 0) await order(this.#split(splits));
     for (const region of this.#regions()) {
       const store = pick(rng, region.peers).storeId;
-      if (stores > replicas && luck(rng, 300_000)) await order(this.#move(region));
-      else if (luck(rng, 400_000))
+      if (stores > replicas && chance(rng, 300_000)) await order(this.#move(region));
+      else if (chance(rng, 400_000))
         await order({ type: 'transfer-leader', region: region.id, store });
     }
     this.#clients.begins = true;
@@ -251,19 +255,19 @@ class LostMajority {
     const { id, peers } = region;
     const free = servingStores(this.#storm.world).filter((store) => !peerOn(region, store));
     const behind = peers.filter(({ storeId }) => this.#spared.includes(storeId));
-    const from = pick(rng, behind.length > 0 && luck(rng, 600_000) ? behind : peers).storeId;
-    if (free.length === 0 || luck(rng, 200_000))
+    const from = pick(rng, behind.length > 0 && chance(rng, 600_000) ? behind : peers).storeId;
+    if (free.length === 0 || chance(rng, 200_000))
       return { type: 'remove-peer', region: id, store: from };
     return { type: 'transfer-peer', region: id, from, to: pick(rng, free) };
   }
 
-  #change(moment: Moment): PdCommand {
+  #change(moment: LossMoment): PdCommand {
     const region = this.#region();
     const neighbors = this.#regions().filter((other) => areAdjacent(region, other));
     if (moment === 'move') return this.#move(region);
     if (moment !== 'merge' || neighbors.length === 0) return this.#split(1);
     const { id: other } = pick(this.#rng, neighbors);
-    return luck(this.#rng, 500_000)
+    return chance(this.#rng, 500_000)
       ? { type: 'merge-region', region: region.id, target: other }
       : { type: 'merge-region', region: other, target: region.id };
   }
@@ -274,8 +278,10 @@ class LostMajority {
     const isFirst = this.#changedAt === 0;
     this.#changesLeft -= 1;
     this.#changedAt = now;
-    const other = pick<Moment>(this.#rng, ['merge', 'move', 'split']);
-    await this.#ask(this.#change(isFirst || luck(this.#rng, 500_000) ? this.#plan.moment : other));
+    const other = pick<LossMoment>(this.#rng, ['merge', 'move', 'split']);
+    await this.#ask(
+      this.#change(isFirst || chance(this.#rng, 500_000) ? this.#plan.moment : other),
+    );
   }
 
   // ---- the loss ------------------------------------------------------------------------------------------------
@@ -288,7 +294,7 @@ class LostMajority {
     this.#spare();
     const changes = moment === 'commit' ? 0 : pick(rng, [1, 1, 1, 2, 2, 3]);
     this.#changesLeft = changes;
-    await this.#passSteps(luck(rng, 300_000) ? 0 : between(rng, 1, steps >> 1), 1_500_000);
+    await this.#passSteps(chance(rng, 300_000) ? 0 : between(rng, 1, steps >> 1), 1_500_000);
     await this.#pass(pick(rng, [0, 0, between(rng, 1, 80_000)]));
     await this.#give(...this.#lag(), ...this.#troubleForClients());
     if (this.#has('gc') && this.#space === 'txn') await this.#collectGarbage();
@@ -296,10 +302,10 @@ class LostMajority {
     await this.#pass(pick(rng, [0, 0, between(rng, 1, 120_000), between(rng, 1, 1_500_000)]));
     if (this.#has('far-behind')) await this.#changeMore();
     if (this.#has('healed-first')) {
-      await this.#heal(luck(rng, 500_000) ? this.#leader() : null);
+      await this.#heal(chance(rng, 500_000) ? this.#leader() : null);
       await this.#pass(between(rng, 20_000, pick(rng, [150_000, 1_500_000])));
     }
-    this.#clients.holdsCommits = luck(rng, 300_000);
+    this.#clients.holdsCommits = chance(rng, 300_000);
     this.#changesLeft = 0;
     const restarts = this.#has('applied-ahead') ? await this.#applyAhead() : [];
     const isExact = this.#has('change-in-tail') && (await this.#leaveChangeInTail());
@@ -318,7 +324,9 @@ class LostMajority {
     const rng = this.#rng;
     this.#changesLeft = 0;
     for (let left = between(rng, 2, 4); left > 0; left--) {
-      await this.#ask(this.#change(pick<Moment>(rng, ['move', 'move', 'move', 'split', 'merge'])));
+      await this.#ask(
+        this.#change(pick<LossMoment>(rng, ['move', 'move', 'move', 'split', 'merge'])),
+      );
       await this.#pass(150_000);
       await this.#pass(2_000_000, () => this.#isPdIdle());
     }
@@ -368,8 +376,8 @@ class LostMajority {
   }
 
   /** Like `strike`, but with a staged loss. */
-  async stage(twist: Twist): Promise<StoreId[]> {
-    const failed = await playTwist(twist, {
+  async stage(staged: StagedLoss): Promise<StoreId[]> {
+    const failed = await playStagedLoss(staged, {
       storm: this.#storm,
       rng: this.#rng,
       region: () => this.#region(),
@@ -394,9 +402,9 @@ class LostMajority {
       rng,
       this.#plan.lag === 'ahead' && leading.length > 0 ? leading : candidates,
     );
-    const second = voters.length >= 5 && luck(rng, 700_000) ? [pick(rng, voters)] : [];
+    const second = voters.length >= 5 && chance(rng, 700_000) ? [pick(rng, voters)] : [];
     const learners = peers
-      .filter(({ role }) => role === 'Learner' && luck(rng, 600_000))
+      .filter(({ role }) => role === 'Learner' && chance(rng, 600_000))
       .map(({ storeId }) => storeId);
     this.#spared = [...new Set([first, ...second, ...learners])];
   }
@@ -405,7 +413,7 @@ class LostMajority {
     const stores = storesOf(this.#storm.world);
     const leader = this.#leader() ?? 's1';
     // The first one always falls behind. The others may differ from it.
-    const lagging = this.#spared.filter((_, i) => i === 0 || luck(this.#rng, 600_000));
+    const lagging = this.#spared.filter((_, i) => i === 0 || chance(this.#rng, 600_000));
     return lagging.map(storeNode).flatMap((node): Command[] => {
       const others = stores.filter((other) => other !== node);
       switch (this.#plan.lag) {
@@ -431,10 +439,10 @@ class LostMajority {
     const rng = this.#rng;
     return TXN_CLIENTS.flatMap((client): Command[] => {
       if (this.#space === 'raw') return [];
-      if (this.#has('dying-clients') && luck(rng, 700_000))
+      if (this.#has('dying-clients') && chance(rng, 700_000))
         return [{ type: 'kill-at', node: client, step: pick(rng, COMMIT_STEPS) }];
       const store = leaderOf(this.#storm.world, pick(rng, this.#regions()).id)?.store;
-      if (store === undefined || luck(rng, 600_000)) return [];
+      if (store === undefined || chance(rng, 600_000)) return [];
       const from = pick(rng, [client, client, store]);
       return [{ type: 'cut', from, to: from === client ? store : client }];
     });
@@ -470,9 +478,9 @@ class LostMajority {
   #doomed(): StoreId[] {
     const rng = this.#rng;
     const region = this.#region();
-    const spared = luck(rng, 50_000) ? [] : this.#spared;
+    const spared = chance(rng, 50_000) ? [] : this.#spared;
     const others = servingStores(this.#storm.world).filter((id) => !spared.includes(id));
-    const doomed = others.filter((id) => luck(rng, peerOn(region, id) ? 850_000 : 250_000));
+    const doomed = others.filter((id) => chance(rng, peerOn(region, id) ? 850_000 : 250_000));
     for (const id of [...others, ...spared])
       if (canElect(region, doomed) && peerOn(region, id) && !doomed.includes(id)) doomed.push(id);
     return doomed.toSorted((a, b) => a - b);
@@ -481,7 +489,7 @@ class LostMajority {
   async #waitForPd(failed: readonly StoreId[]): Promise<void> {
     const { world } = this.#storm;
     const rng = this.#rng;
-    if (this.#has('late-news')) await this.#give(...newsHolds(world));
+    if (this.#has('late-news')) await this.#give(...removalNoticeHolds(world));
     await this.#heal(null);
     if (this.#has('pd-restarts')) {
       const node = world.pd.group.leader ?? PD_NODE;
@@ -511,17 +519,17 @@ class LostMajority {
   // ---- the recovery --------------------------------------------------------------------------------------------
 
   /** Starts the single recovery attempt, and returns the first forecast that is certain. */
-  async recover(failed: readonly StoreId[]): Promise<Promised> {
+  async recover(failed: readonly StoreId[]): Promise<ForecastSnapshot> {
     const storm = this.#storm;
-    const promised = promiseOf(storm, failed);
+    const forecast = takeForecast(storm, failed);
     await this.#ask({ type: 'remove-failed-stores', stores: failed, timeout: 20_000_000 });
     // A reader races with the open commits for their locks.
-    if (this.#space === 'txn' && luck(this.#rng, 500_000)) {
+    if (this.#space === 'txn' && chance(this.#rng, 500_000)) {
       const request = { type: 'read', keys: KEYS, at: null } as const;
       await this.#give({ type: 'request', client: RAW_CLIENT, request });
     }
-    await releaseNews(storm, failed);
-    return certainPromise(storm, promised);
+    await releaseRemovalNotices(storm, failed);
+    return certainForecast(storm, forecast);
   }
 
   async #refill(): Promise<void> {
@@ -537,26 +545,26 @@ class LostMajority {
 
   async judge(
     ledger: RecoveryLedger,
-    promised: Promised,
+    forecast: ForecastSnapshot,
     onTrial: LossOptions['onTrial'],
-  ): Promise<Breach[]> {
+  ): Promise<StormViolation[]> {
     const storm = this.#storm;
     const { world } = storm;
     this.#clients.holdsCommits = false;
     if (this.#has('late-messages')) await this.#give({ type: 'release', message: null });
     await this.#refill();
-    const unrest = () => [...operationsLeft(world), ...this.#misplaced()];
-    const isAtRest = () => this.#clients.isDone && this.#isPdIdle() && unrest().length === 0;
+    const unsettled = () => [...operationsLeft(world), ...this.#misplaced()];
+    const isAtRest = () => this.#clients.isDone && this.#isPdIdle() && unsettled().length === 0;
     await this.#pass(AT_REST_WITHIN, () => storm.isSpoiled || isAtRest());
     if (storm.isSpoiled) return [];
-    const stuck = unrest();
+    const stuck = unsettled();
     const txnKeys = this.#space === 'txn' ? KEYS : [];
-    const remains = await resolvedRemains(storm, txnKeys);
-    if (typeof remains === 'string') return [...stuck, remains];
-    const trial = { ledger, promised, remains };
+    const finalState = await resolvedFinalState(storm, txnKeys);
+    if (typeof finalState === 'string') return [...stuck, finalState];
+    const trial = { ledger, promised: forecast, remains: finalState };
     onTrial?.(trial);
     const wrong = forecastProblems(trial);
-    const left = [...leftoversOnDisks(storm), ...projectionProblems(world, remains)];
+    const left = [...leftoversOnDisks(storm), ...projectionProblems(world, finalState)];
     // A version of the lost history can come back only with a new split.
     await this.#ask(this.#split(1));
     await this.#pass(500_000);

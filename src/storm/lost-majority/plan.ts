@@ -1,15 +1,22 @@
 // Draws the plan for a lost-majority storm (a randomized recovery test) from its seed.
 
-import { between, luck, newRng, pick } from '../../base/rng.ts';
+import { between, chance, newRng, pick } from '../../base/rng.ts';
 import type { TxnMode } from '../../tikv/client/request.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
 import { SHORT_LOGS } from '../profiles/profiles.ts';
 
 /** The operation in progress when the stores die. */
-export type Moment = 'merge' | 'move' | 'split' | 'commit';
+export type LossMoment = 'merge' | 'move' | 'split' | 'commit';
 
 /** The way in which a survivor falls behind. With `ahead`, it is a leader cut off with entries that no other peer has. */
-export type Lag = 'none' | 'isolated' | 'cut-from-leader' | 'deaf' | 'down' | 'slow-disk' | 'ahead';
+export type SurvivorLag =
+  | 'none'
+  | 'isolated'
+  | 'cut-from-leader'
+  | 'deaf'
+  | 'down'
+  | 'slow-disk'
+  | 'ahead';
 
 const FEATURES = {
   learner: 15,
@@ -37,17 +44,17 @@ const FEATURES = {
   'late-news': 20,
 } as const;
 
-export type Feature = keyof typeof FEATURES;
+export type LossFeature = keyof typeof FEATURES;
 
 export interface LossPlan {
   readonly stores: number;
   readonly replicas: number;
-  readonly moment: Moment;
-  readonly lag: Lag;
+  readonly moment: LossMoment;
+  readonly lag: SurvivorLag;
   /** Empty in a storm that has only raw keys. */
   readonly modes: readonly TxnMode[];
   readonly refill: 'enough' | 'too-few' | 'none';
-  readonly features: readonly Feature[];
+  readonly features: readonly LossFeature[];
 }
 
 const MODES: readonly TxnMode[] = [
@@ -61,15 +68,23 @@ const MODES: readonly TxnMode[] = [
 
 export function drawLoss(seed: number, givenStores?: number): LossPlan {
   const rng = newRng(seed, 'lost majority');
-  const moment = pick<Moment>(rng, ['merge', 'merge', 'move', 'move', 'split', 'commit', 'commit']);
+  const moment = pick<LossMoment>(rng, [
+    'merge',
+    'merge',
+    'move',
+    'move',
+    'split',
+    'commit',
+    'commit',
+  ]);
   const drawn = pick(rng, moment === 'move' ? [4, 4, 5, 5, 6, 7] : [3, 3, 3, 4, 4, 5, 5, 6, 7]);
   const stores = givenStores ?? drawn;
-  const hasTxns = moment === 'commit' || luck(rng, 400_000);
+  const hasTxns = moment === 'commit' || chance(rng, 400_000);
   return {
     stores,
-    replicas: stores >= 5 && luck(rng, 400_000) ? 5 : 3,
+    replicas: stores >= 5 && chance(rng, 400_000) ? 5 : 3,
     moment,
-    lag: pick<Lag>(rng, [
+    lag: pick<SurvivorLag>(rng, [
       'none',
       'isolated',
       'isolated',
@@ -83,14 +98,14 @@ export function drawLoss(seed: number, givenStores?: number): LossPlan {
     modes: Array.from({ length: hasTxns ? between(rng, 1, 3) : 0 }, () => pick(rng, MODES)),
     refill: pick(rng, ['enough', 'enough', 'enough', 'too-few', 'none'] as const),
     // Each feature has its own stream, so that a new one does not change what known seeds draw.
-    features: (Object.keys(FEATURES) as Feature[]).filter((name) =>
-      luck(newRng(seed, `lost majority ${name}`), FEATURES[name] * 10_000),
+    features: (Object.keys(FEATURES) as LossFeature[]).filter((name) =>
+      chance(newRng(seed, `lost majority ${name}`), FEATURES[name] * 10_000),
     ),
   };
 }
 
 export function settingsFor({ replicas, features }: LossPlan): SettingChanges {
-  const has = (name: Feature) => features.includes(name);
+  const has = (name: LossFeature) => features.includes(name);
   return {
     'replication.max-replicas': replicas,
     // Heartbeats are most of the journal, and so most of a storm's cost.

@@ -2,15 +2,15 @@
 // target, so that several hit the same node, Region or client at once.
 
 import { switchStaleReads } from '../../projections/explanations/actions/offer.ts';
-import { below, between, luck, pick, type Rng } from '../../base/rng.ts';
+import { below, between, chance, pick, type Rng } from '../../base/rng.ts';
 import { pdNode } from '../../projections/topics/cluster/pd-group.ts';
-import { leaderOf, storesOf } from '../../projections/topics/cluster/questions.ts';
+import { leaderOf, storesOf } from '../../projections/topics/cluster/selectors.ts';
 import { mapRegions } from '../../projections/topics/cluster/region-map.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
 import { nextStore } from '../../sim/commands/nodes.ts';
 import type { DiskFault } from '../../sim/disk.ts';
-import { kindOf } from '../../sim/network.ts';
+import { messageKindOf } from '../../sim/network.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import {
   storeNode,
@@ -25,11 +25,11 @@ import type { PlacementRule, RuleRole } from '../../tikv/pd/placement-rules.ts';
 import { SCHEDULER_NAMES, STORE_SCHEDULERS } from '../../tikv/pd/schedulers.ts';
 import { EVICT_SLOW_STORE } from '../../tikv/pd/slow-store.ts';
 import { HELD_CALLS } from '../profiles/bank-storm.ts';
-import type { FaultKind, Profile } from '../profiles/profiles.ts';
+import type { FaultKind, StormProfile } from '../profiles/profiles.ts';
 import { usualLink } from '../run/storm-run.ts';
 import { admin, faultOfKind, type Nemesis } from '../profiles/nemesis.ts';
-import type { Action, IngredientName } from './mix.ts';
-import { handOver, skewPd, somePd, splitPd, stopPdLeader } from './pd-group.ts';
+import type { MixAction, MixFeatureName } from './mix.ts';
+import { handOver, skewPd, somePd, splitPd, stopPdLeader } from './pd-faults.ts';
 
 /** The client's answer is lost and its Region splits, so that its retry has to regroup its keys. */
 export const forceRetry = ({ client, region }: FaultContext): readonly Command[] => [
@@ -41,7 +41,7 @@ export const forceRetry = ({ client, region }: FaultContext): readonly Command[]
 export interface FaultContext {
   readonly world: World;
   readonly rng: Rng;
-  readonly has: (name: IngredientName) => boolean;
+  readonly has: (name: MixFeatureName) => boolean;
   /** The keys in use, in each key space in use. */
   readonly keys: readonly string[];
   readonly spaces: readonly ('raw' | 'txn')[];
@@ -53,15 +53,19 @@ export interface FaultContext {
 }
 
 /** The commands that start an action, and those that end it after `lasts` or a random time. */
-export type Blow = readonly [begin: readonly Command[], end?: readonly Command[], lasts?: Micros];
+export type FaultSteps = readonly [
+  begin: readonly Command[],
+  end?: readonly Command[],
+  lasts?: Micros,
+];
 
-const NOTHING: Blow = [[]];
+const NOTHING: FaultSteps = [[]];
 
 /** Regions cost time, and a few are enough to have keys on both sides of a boundary. */
 const REGIONS_MAX = 6;
 const STORES_MAX = 7;
 
-export const BLOWS: Readonly<Record<Action, (context: FaultContext) => Blow>> = {
+export const FAULT_ACTIONS: Readonly<Record<MixAction, (context: FaultContext) => FaultSteps>> = {
   'store-crashes': (context) => (canSpare(context) ? crash(context.store) : NOTHING),
   'pd-crashes': (context) => crash(somePd(context)),
   'pd-handovers': handOver,
@@ -69,7 +73,9 @@ export const BLOWS: Readonly<Record<Action, (context: FaultContext) => Blow>> = 
   'pd-leader-faults': stopPdLeader,
   'pd-clocks': skewPd,
   'client-crashes': ({ rng, client: node }) =>
-    luck(rng, 400_000) ? crash(node) : [[{ type: 'kill-at', node, step: pick(rng, COMMIT_STEPS) }]],
+    chance(rng, 400_000)
+      ? crash(node)
+      : [[{ type: 'kill-at', node, step: pick(rng, COMMIT_STEPS) }]],
   pauses(context) {
     const node = pick(context.rng, [
       context.client,
@@ -78,7 +84,10 @@ export const BLOWS: Readonly<Record<Action, (context: FaultContext) => Blow>> = 
     ]);
     return [[{ type: 'pause', node }], [{ type: 'resume', node }]];
   },
-  partitions: (context) => [[borrowed(context, 'network', 'cut')], [{ type: 'heal', node: null }]],
+  partitions: (context) => [
+    [profileFault(context, 'network', 'cut')],
+    [{ type: 'heal', node: null }],
+  ],
   'cut-links'(context) {
     const a = leaderIn(context);
     const b = storeNode(memberOf(context));
@@ -103,7 +112,7 @@ export const BLOWS: Readonly<Record<Action, (context: FaultContext) => Blow>> = 
     const stores = storesOf(context.world);
     const inward = stores.map((store) => [store, leader] as const);
     const outward = stores.map((store) => [leader, store] as const);
-    return cut(luck(context.rng, 500_000) ? inward : [...inward, ...outward]);
+    return cut(chance(context.rng, 500_000) ? inward : [...inward, ...outward]);
   },
   'cut-off-pd': ({ world, rng, store }) =>
     cut(
@@ -114,17 +123,23 @@ export const BLOWS: Readonly<Record<Action, (context: FaultContext) => Blow>> = 
     ),
   'cut-off-clients': ({ client: node }) => [[{ type: 'isolate', node }], [{ type: 'heal', node }]],
   'lost-answers': ({ world, rng, client }) =>
-    luck(rng, 700_000)
+    chance(rng, 700_000)
       ? cut(storesOf(world).map((store) => [store, client]))
       : [[{ type: 'drop-kind', kind: null, from: null, to: client }]],
   'bad-links'(context) {
-    const link = borrowed(context, pick(context.rng, ['network', 'routes', 'elections']), 'link');
+    const link = profileFault(
+      context,
+      pick(context.rng, ['network', 'routes', 'elections']),
+      'link',
+    );
     return link.type === 'link' ? [[link], [usualLink(link.from, link.to)]] : NOTHING;
   },
-  'stray-messages': (context) => [[1, 2, 3].map(() => borrowed(context, 'messages', 'message'))],
+  'stray-messages': (context) => [
+    [1, 2, 3].map(() => profileFault(context, 'messages', 'message')),
+  ],
   'late-calls': ({ rng, client }) => hold(pick(rng, [...HELD_CALLS, ...MORE_CALLS]), client),
   'late-raft'({ world, rng, store }) {
-    const inFlight = world.flights.map(({ message }) => kindOf(message));
+    const inFlight = world.flights.map(({ message }) => messageKindOf(message));
     const rare = RAFT_KINDS.filter(
       (kind) => inFlight.includes(kind) && !/Append|Heartbeat/.test(kind),
     );
@@ -134,11 +149,11 @@ export const BLOWS: Readonly<Record<Action, (context: FaultContext) => Blow>> = 
   'late-rounds': ({ rng, store }) =>
     hold(pick(rng, ['check-leader', 'check-leader-response']), pick(rng, [store, null])),
   'switched-rounds': ({ rng }) =>
-    luck(rng, 400_000) ? [[switchStaleReads(false)], [switchStaleReads(true)]] : NOTHING,
+    chance(rng, 400_000) ? [[switchStaleReads(false)], [switchStaleReads(true)]] : NOTHING,
   'slow-disks': ({ world, rng, store }) =>
     disk(
-      luck(rng, 800_000) ? store : somePd({ world, rng }),
-      luck(rng, 300_000) ? { type: 'stuck' } : { type: 'slow', by: between(rng, 1, 40) * 50_000 },
+      chance(rng, 800_000) ? store : somePd({ world, rng }),
+      chance(rng, 300_000) ? { type: 'stuck' } : { type: 'slow', by: between(rng, 1, 40) * 50_000 },
     ),
   'slow-stores': evictedStore,
   'full-disks': ({ rng, store }) => disk(store, { type: pick(rng, ['almost-full', 'full']) }),
@@ -161,7 +176,11 @@ export const BLOWS: Readonly<Record<Action, (context: FaultContext) => Blow>> = 
   // The leader aborts a transfer after one election timeout.
   'stalled-transfers'(context) {
     const [begin, end = []] = hold('MsgTimeoutNow', leaderIn(context));
-    return [[...begin, ...BLOWS.transfers(context)[0]], end, between(context.rng, 8, 30) * 100_000];
+    return [
+      [...begin, ...FAULT_ACTIONS.transfers(context)[0]],
+      end,
+      between(context.rng, 8, 30) * 100_000,
+    ];
   },
   splits({ world, rng, keys, spaces }) {
     if (Object.keys(world.regions).length >= REGIONS_MAX) return NOTHING;
@@ -177,7 +196,7 @@ export const BLOWS: Readonly<Record<Action, (context: FaultContext) => Blow>> = 
       map.findIndex(({ id }) => id === context.region),
     );
     const beside = [map[place - 1], map[place + 1]].flatMap((each) => each?.id ?? []);
-    if (beside.length === 0) return BLOWS.splits(context);
+    if (beside.length === 0) return FAULT_ACTIONS.splits(context);
     return pd({ type: 'merge-region', region: map[place]?.id ?? 1, target: pick(rng, beside) });
   },
   members: (context) => [[admin(nemesisOf(context, 'raft'), context.world, context.region)]],
@@ -188,13 +207,13 @@ export const BLOWS: Readonly<Record<Action, (context: FaultContext) => Blow>> = 
     [{ type: 'config-set', name: 'replication.max-replicas', value: between(rng, 2, 5) }],
   ],
   joins: ({ world, rng }) =>
-    storesOf(world).length < STORES_MAX && luck(rng, 300_000) ? [[joining(world)]] : NOTHING,
+    storesOf(world).length < STORES_MAX && chance(rng, 300_000) ? [[joining(world)]] : NOTHING,
   // Half of the time the administrator has begun to replace the store's replica by hand.
   'deleted-stores'(context) {
     const { world, rng, lost, region } = context;
     const store = world.nodes[pick(rng, [...lost, ...lost, context.store])]?.number ?? 0;
-    if (luck(rng, 150_000)) return pd({ type: 'cancel-delete-store', store });
-    const [learner] = luck(rng, 500_000)
+    if (chance(rng, 150_000)) return pd({ type: 'cancel-delete-store', store });
+    const [learner] = chance(rng, 500_000)
       ? pd({ type: 'add-learner', region, store: freeStore(context) })
       : NOTHING;
     return [[...learner, ...pd({ type: 'delete-store', store })[0]]];
@@ -227,7 +246,7 @@ const RAFT_KINDS = [
 const PD_KINDS = ['pd-order', 'pd-order', 'region-heartbeat', 'store-heartbeat', 'pd-response'];
 
 /** The profiles' faults draw from the mixed storm's stream. */
-const nemesisOf = ({ rng, keys }: FaultContext, profile: Profile): Nemesis => ({
+const nemesisOf = ({ rng, keys }: FaultContext, profile: StormProfile): Nemesis => ({
   rng,
   profile,
   keys,
@@ -235,7 +254,7 @@ const nemesisOf = ({ rng, keys }: FaultContext, profile: Profile): Nemesis => ({
   destroyed: 0,
 });
 
-const borrowed = (context: FaultContext, profile: Profile, kind: FaultKind): Command =>
+const profileFault = (context: FaultContext, profile: StormProfile, kind: FaultKind): Command =>
   faultOfKind(kind, nemesisOf(context, profile), context.world);
 
 const leaderIn = ({ world, region, store }: FaultContext): NodeId =>
@@ -248,46 +267,46 @@ const memberOf = (context: FaultContext): StoreId => pick(context.rng, membersOf
 
 /** Usually only one store is down at a time, because a cluster without a majority tests very little. */
 const canSpare = ({ world, rng }: FaultContext): boolean =>
-  storesOf(world).every((id) => world.nodes[id]?.status === 'up') || luck(rng, 300_000);
+  storesOf(world).every((id) => world.nodes[id]?.status === 'up') || chance(rng, 300_000);
 
 /** A leader serves a stale read above its safe-ts from its lease. */
 const usesLeases = (has: FaultContext['has']): boolean => has('lease-reads') || has('stale-reads');
 
-const crash = (node: NodeId): Blow => [[{ type: 'kill', node }]];
+const crash = (node: NodeId): FaultSteps => [[{ type: 'kill', node }]];
 
-const pd = (request: PdCommand): Blow => [[{ type: 'pd', request }]];
+const pd = (request: PdCommand): FaultSteps => [[{ type: 'pd', request }]];
 
-function cut(links: readonly (readonly [from: NodeId, to: NodeId])[]): Blow {
+function cut(links: readonly (readonly [from: NodeId, to: NodeId])[]): FaultSteps {
   const all = (type: 'cut' | 'mend') =>
     links.filter(([from, to]) => from !== to).map(([from, to]) => ({ type, from, to }));
   return [all('cut'), all('mend')];
 }
 
-const hold = (kind: string, from: NodeId | null): Blow => [
+const hold = (kind: string, from: NodeId | null): FaultSteps => [
   [{ type: 'hold-kind', kind, from, to: null }],
   [{ type: 'release-kind', kind, from, to: null }],
 ];
 
-const disk = (node: NodeId, fault: DiskFault): Blow => [
+const disk = (node: NodeId, fault: DiskFault): FaultSteps => [
   [{ type: 'disk', node, fault }],
   [{ type: 'disk', node, fault: { type: 'none' } }],
 ];
 
 /** A disk is slow or hung for long enough that PD evicts its store. */
-function evictedStore({ rng, store }: FaultContext): Blow {
+function evictedStore({ rng, store }: FaultContext): FaultSteps {
   const [watch] = pd({ type: 'add-scheduler', name: EVICT_SLOW_STORE, store: null });
   const [begin, end = []] = disk(
     store,
-    luck(rng, 500_000) ? { type: 'stuck' } : { type: 'slow', by: 300_000 },
+    chance(rng, 500_000) ? { type: 'stuck' } : { type: 'slow', by: 300_000 },
   );
   return [[...watch, ...begin], end, 12_000_000];
 }
 
 /** A clock that is set back stops for that long, so it goes back only a little. Leases depend on the stores' clocks. */
-function jump({ world, rng, has, store, client }: FaultContext): Blow {
+function jump({ world, rng, has, store, client }: FaultContext): FaultSteps {
   const member = somePd({ world, rng });
   const node = pick(rng, [member, member, client, ...(usesLeases(has) ? [] : [store])]);
-  const by = luck(rng, 200_000) ? between(rng, 15, 25) : between(rng, -2, 6);
+  const by = chance(rng, 200_000) ? between(rng, 15, 25) : between(rng, -2, 6);
   const offset = (world.nodes[node]?.clock.offset ?? 0) + by * 1_000_000;
   return [[{ type: 'skew', node, offset, ppm: 0 }]];
 }
@@ -345,8 +364,8 @@ function operator(context: FaultContext): PdCommand {
     case 6:
       return { type: pick(rng, ['scatter-region', 'remove-operator']), region };
     default: {
-      const stores = [...new Set(luck(rng, 300_000) ? [...members, other] : members)];
-      const demoted = luck(rng, 500_000) ? world.nodes[leaderIn(context)]?.number : member;
+      const stores = [...new Set(chance(rng, 300_000) ? [...members, other] : members)];
+      const demoted = chance(rng, 500_000) ? world.nodes[leaderIn(context)]?.number : member;
       const target = (store: StoreId): RegionTarget => ({
         store,
         role: store === demoted ? 'learner' : 'voter',
@@ -359,22 +378,22 @@ function operator(context: FaultContext): PdCommand {
 /** A longer list would change what the pinned seeds pick. */
 const PAUSED = SCHEDULER_NAMES.slice(0, 5);
 
-function scheduler({ world, rng, store: node }: FaultContext): Blow {
+function scheduler({ world, rng, store: node }: FaultContext): FaultSteps {
   const store = world.nodes[node]?.number ?? 0;
-  if (luck(rng, 200_000)) {
+  if (chance(rng, 200_000)) {
     const duration = between(rng, 1, 5) * 1_000_000;
     return pd({ type: 'pause-scheduler', name: pick(rng, PAUSED), duration });
   }
-  if (luck(rng, 200_000))
+  if (chance(rng, 200_000))
     return pd({ type: 'store-limit', store, limit: null, rate: pick(rng, [null, 1, 15]) });
-  const type = luck(rng, 600_000) ? 'add-scheduler' : 'remove-scheduler';
+  const type = chance(rng, 600_000) ? 'add-scheduler' : 'remove-scheduler';
   return pd({ type, name: pick(rng, STORE_SCHEDULERS), store });
 }
 
 /** Rules may overlap, and may ask for more than the stores can give. */
-function placementRules({ rng, keys, spaces }: FaultContext): Blow {
+function placementRules({ rng, keys, spaces }: FaultContext): FaultSteps {
   const group = `g${between(rng, 1, 2)}`;
-  if (luck(rng, 250_000)) return pd({ type: 'remove-rules', group });
+  if (chance(rng, 250_000)) return pd({ type: 'remove-rules', group });
   const zone = (op: 'in' | 'notIn') => zoneOf(below(rng, 3)).map((label) => ({ ...label, op }));
   const rule = (role: RuleRole, count: number, constraints: PlacementRule['constraints'] = []) => ({
     role,
@@ -384,7 +403,7 @@ function placementRules({ rng, keys, spaces }: FaultContext): Blow {
   const rules = pick(rng, [
     [rule('voter', between(rng, 2, 4))],
     [rule('voter', 2, zone(pick(rng, ['in', 'notIn'])))],
-    [rule('learner', 1, luck(rng, 500_000) ? zone('in') : [])],
+    [rule('learner', 1, chance(rng, 500_000) ? zone('in') : [])],
     [rule('voter', 1, zone('in')), rule('voter', 2)],
     [rule('voter', 2), rule('learner', 1, zone('in'))],
     [rule('leader', 1, zone('in')), rule('follower', 2)],

@@ -1,11 +1,11 @@
 // Keeps a storm's stores busy: the traffic and its cost change every few seconds. Afterward, light traffic must get through.
 // Untranslated file: its findings report bugs in Loom.
 
-import { between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
+import { between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
 import { measureTraffic } from '../../projections/topics/traffic/measure.ts';
 import { TRAFFIC_KEYS, TRAFFIC_PATHS, type Load } from '../../tikv/client/load.ts';
 import { SECOND, type Micros, type NodeId } from '../../tikv/ids.ts';
-import type { Breach, Storm } from '../run/storm-run.ts';
+import type { StormViolation, Storm } from '../run/storm-run.ts';
 
 const CHANGES = [
   ['cpu.request-time', [0, 15, 30, 30, 60, 100]],
@@ -41,11 +41,11 @@ export class BusyStores {
     };
     await conductor.give({ type: 'load', client: this.#client, load });
     for (const [name, values] of CHANGES)
-      if (luck(rng, 300_000))
+      if (chance(rng, 300_000))
         await conductor.give({ type: 'config-set', name, value: pick<number>(rng, values) });
   }
 
-  async afterwards(storm: Storm): Promise<readonly Breach[]> {
+  async afterwards(storm: Storm): Promise<readonly StormViolation[]> {
     const { conductor, world } = storm;
     const isEmpty = (): boolean => Object.keys(world.traffic.queues).length === 0;
     const stuck = await storm.settle('a queue is not empty', isEmpty);

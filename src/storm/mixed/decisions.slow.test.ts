@@ -7,10 +7,10 @@ import { isDeepStrictEqual } from 'node:util';
 import { createContext, runInContext } from 'node:vm';
 import { RULE_CODE } from 'virtual:rule-code';
 import { expect, onTestFinished, test } from 'vitest';
-import { recordsOf, type Asked } from '../../projections/topics/journal/search.ts';
+import { recordsOf, type Query } from '../../projections/topics/journal/search.ts';
 import type { Decision } from '../../projections/topics/rules/decision.ts';
 import { decisionsIn, verdictsIn } from '../../projections/topics/rules/decisions.ts';
-import { shownCode, type Piece } from '../../projections/topics/rules/rule-code.ts';
+import { shownCode, type CodePiece } from '../../projections/topics/rules/rule-code.ts';
 import type { Command } from '../../sim/command.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { RULE_ANSWERS } from '../../testing/fixtures/rule-answers.ts';
@@ -19,8 +19,8 @@ import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { decodeBytes } from '../../tikv/mvcc/key.ts';
 import { ruleById } from '../../tikv/node/all-rules.ts';
 import type { Rule } from '../../tikv/rules/rule.ts';
-import { kindOf } from '../profiles/kinds.ts';
-import { BANKS, PROFILES, STORES_IN_TURN } from '../profiles/profiles.ts';
+import { stormKindOf } from '../profiles/kinds.ts';
+import { BANK_PROFILES, PROFILES, STORES_IN_TURN } from '../profiles/profiles.ts';
 import { Storm, type StormKind } from '../run/storm-run.ts';
 import { SwarmStorm } from './mixed-storm.ts';
 import { drawMix } from './mix.ts';
@@ -92,11 +92,11 @@ function changesOf(seed: number, on: boolean): Command[] {
 async function play(
   seed: number,
   watch: (batch: readonly JournalRecord[]) => void,
-): Promise<Pick<Asked, 'world' | 'edition'>> {
+): Promise<Pick<Query, 'world' | 'edition'>> {
   const profile = ALL_PROFILES[seed % ALL_PROFILES.length]!;
   const stores = STORES_IN_TURN[seed % 3]!;
   // Locks take a while to expire.
-  const seconds = profile === 'readers' || BANKS.some((bank) => bank === profile) ? 60 : 20;
+  const seconds = profile === 'readers' || BANK_PROFILES.some((bank) => bank === profile) ? 60 : 20;
   const kind: StormKind =
     profile === 'swarm'
       ? new SwarmStorm(
@@ -104,7 +104,7 @@ async function play(
           { ...drawMix(seed, { 'resolved-ts': true, 'stale-reads': true, '2pc': true }), seconds },
           [],
         )
-      : kindOf({ seed, profile, seconds, stores });
+      : stormKindOf({ seed, profile, seconds, stores });
   const edition = seed % 5 === 4 ? 1 + (seed % (NEWEST_EDITION - 1)) : NEWEST_EDITION;
   const watchBoth = (batch: readonly JournalRecord[]): void => {
     kind.watch?.(batch);
@@ -129,7 +129,7 @@ const CONTEXT = createContext({ TS_MAX: Infinity });
 const results = new Map<string, boolean | string>();
 
 /** Runs the code with each shown value in place of its name. It returns an error's text if it reaches a name without a value. */
-function evaluate(pieces: readonly Piece[], isWritten: boolean): boolean | string {
+function evaluate(pieces: readonly CodePiece[], isWritten: boolean): boolean | string {
   const shown = pieces
     .map(({ text, value }) => (value === null ? text : `(${value.replace(/(?<=^\d+)½$/, '.5')})`))
     .join('');

@@ -1,18 +1,18 @@
 // Splits and merges Regions continuously in a mixed storm that includes `merges`, because a fault can expose a merge bug
 // only in the fraction of a second that a merge takes.
 
-import { below, between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
-import { leaderOf } from '../../projections/topics/cluster/questions.ts';
+import { below, between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
+import { leaderOf } from '../../projections/topics/cluster/selectors.ts';
 import { readJournalSentence } from '../../projections/topics/journal/journal-sentences.ts';
 import type { Command } from '../../sim/command.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
-import type { Step } from '../run/strikes.ts';
-import { BLOWS, type FaultContext } from './actions.ts';
+import type { ProtocolStep } from '../run/fault-scheduler.ts';
+import { FAULT_ACTIONS, type FaultContext } from './actions.ts';
 
 /** The storm injects faults right after these events. */
-export const MERGE_STEPS: readonly Step[] = [
+export const MERGE_STEPS: readonly ProtocolStep[] = [
   'raftstore/order-received',
   'raftstore/admin-proposed',
   'raftstore/merge-prepared',
@@ -20,7 +20,7 @@ export const MERGE_STEPS: readonly Step[] = [
   'raftstore/region-merged',
 ];
 
-export class Merges {
+export class MergeDriver {
   readonly #rng: Rng;
   #nextAt: Micros = 0;
   /** A merge that has just been proposed, and by which store. */
@@ -44,7 +44,7 @@ export class Merges {
     const rng = this.#rng;
     const begun = this.#begun;
     this.#begun = null;
-    if (begun !== null && luck(rng, 250_000))
+    if (begun !== null && chance(rng, 250_000))
       return changeOf({ ...contextOf(), rng }, begun.target);
     // The others finish the merge, while the source's leader cannot apply even its first step.
     if (begun !== null && contextOf().has('lease-reads')) {
@@ -73,7 +73,7 @@ export class Merges {
     if (first?.type !== 'pd' || first.request.type !== 'merge-region') return commands;
     const { region, target } = first.request;
     if (leaderOf(world, region)?.store === leaderOf(world, target)?.store)
-      return BLOWS.transfers({ ...context, region: target })[0];
+      return FAULT_ACTIONS.transfers({ ...context, region: target })[0];
     const prewrites = Object.keys(world.clients).map((from) => ({
       kind: 'kv-prewrite',
       from,
@@ -87,13 +87,13 @@ export class Merges {
 
 function splitOrMerge(context: FaultContext): readonly Command[] {
   const isFew = Object.keys(context.world.regions).length <= between(context.rng, 1, 3);
-  return BLOWS[isFew ? 'splits' : 'merges'](context)[0];
+  return FAULT_ACTIONS[isFew ? 'splits' : 'merges'](context)[0];
 }
 
 /** Splits the target without going through PD, which races with CommitMerge. */
 function changeOf({ world, rng, keys, spaces, store }: FaultContext, region: RegionId): Command[] {
   const space = pick(rng, spaces);
-  const bounds = keys.map((key) => boundOf(space, key)).filter(() => luck(rng, 500_000));
+  const bounds = keys.map((key) => boundOf(space, key)).filter(() => chance(rng, 500_000));
   if (bounds.length === 0) return [];
   const node = leaderOf(world, region)?.store ?? store;
   return [

@@ -8,12 +8,12 @@ import { below, between, newRng, pick } from '../../base/rng.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
 import { SHORT_LOGS } from '../profiles/profiles.ts';
 
-const CHAPTERS = ['transactions', 'garbage', 'placement', 'raft'] as const;
-export type Chapter = (typeof CHAPTERS)[number];
+const FOCUSES = ['transactions', 'garbage', 'placement', 'raft'] as const;
+export type StormFocus = (typeof FOCUSES)[number];
 
-interface Ingredient {
+interface MixFeature {
   /** Storms with one of these focuses draw the feature much more often. */
-  readonly in: readonly Chapter[];
+  readonly in: readonly StormFocus[];
   /** The percentage of storms that draw the feature, regardless of their focus. */
   readonly percent?: number;
   readonly settings?: SettingChanges;
@@ -26,14 +26,14 @@ interface Ingredient {
 /** Seeds up to this one draw no `late` features, so the storms that tests rely on do not change. */
 const LAST_PINNED_SEED = 100;
 
-const [T, G, P, R] = CHAPTERS;
+const [T, G, P, R] = FOCUSES;
 
 const OF_PD_GROUP = { in: [], percent: 60, late: true, needs: 'pd-group' } as const;
 const OF_TRAFFIC = { in: [], percent: 35, late: true, needs: 'traffic' } as const;
 const OF_RESOLVED_TS = { in: [], percent: 40, needs: 'resolved-ts' } as const;
 
 /** The client workloads. */
-const WORK = {
+const WORKLOADS = {
   raw: { in: [R, P] },
   '2pc': { in: [T, G] },
   async: { in: [T, G] },
@@ -56,7 +56,7 @@ const WORK = {
       'coprocessor.region-max-keys': 90,
     },
   },
-} as const satisfies Record<string, Ingredient>;
+} as const satisfies Record<string, MixFeature>;
 
 /** The faults and administrator actions. */
 const ACTIONS = {
@@ -100,7 +100,7 @@ const ACTIONS = {
   'pd-partitions': OF_PD_GROUP,
   'pd-leader-faults': OF_PD_GROUP,
   'pd-clocks': OF_PD_GROUP,
-} as const satisfies Record<string, Ingredient>;
+} as const satisfies Record<string, MixFeature>;
 
 /** Tactics that target faults at specific situations. */
 const TACTICS = {
@@ -113,7 +113,7 @@ const TACTICS = {
   'pd-comebacks': { ...OF_PD_GROUP, percent: 20 },
   // Regions are then often leaderless, which leaves little time to test anything else.
   'shrinking-regions': { in: [], percent: 12 },
-} as const satisfies Record<string, Ingredient>;
+} as const satisfies Record<string, MixFeature>;
 
 const SETTINGS = {
   'short-backoff': { in: [T], settings: { 'client.max-backoff': 1000 } },
@@ -167,50 +167,53 @@ const SETTINGS = {
     in: [T, G, P],
     settings: { 'schedule.leader-schedule-limit': 0, 'schedule.region-schedule-limit': 0 },
   },
-} as const satisfies Record<string, Ingredient>;
+} as const satisfies Record<string, MixFeature>;
 
-export type Action = keyof typeof ACTIONS;
-export type IngredientName =
-  | keyof typeof WORK
-  | Action
+export type MixAction = keyof typeof ACTIONS;
+export type MixFeatureName =
+  | keyof typeof WORKLOADS
+  | MixAction
   | keyof typeof TACTICS
   | keyof typeof SETTINGS;
 
-const INGREDIENTS = { ...WORK, ...ACTIONS, ...TACTICS, ...SETTINGS } as Record<
-  IngredientName,
-  Ingredient
+const MIX_FEATURES = { ...WORKLOADS, ...ACTIONS, ...TACTICS, ...SETTINGS } as Record<
+  MixFeatureName,
+  MixFeature
 >;
-export const INGREDIENT_NAMES = Object.keys(INGREDIENTS) as readonly IngredientName[];
+export const MIX_FEATURE_NAMES = Object.keys(MIX_FEATURES) as readonly MixFeatureName[];
 
 /** The percentage of storms that draw a feature within their focus, and one outside it. */
-const OWN = 60;
-const OTHER = 14;
+const IN_FOCUS_PERCENT = 60;
+const OFF_FOCUS_PERCENT = 14;
 
-export interface Mix {
-  readonly chapter: Chapter;
+export interface StormMix {
+  readonly chapter: StormFocus;
   readonly stores: number;
   readonly clients: number;
   /** Virtual seconds of faults. */
   readonly seconds: number;
   /** The mean time between fault injections, in microseconds. */
   readonly pace: number;
-  readonly drawn: readonly IngredientName[];
+  readonly drawn: readonly MixFeatureName[];
 }
 
 /** `fixed` forces features on or off, regardless of the seed. */
-export function drawMix(seed: number, fixed: Partial<Record<IngredientName, boolean>> = {}): Mix {
+export function drawMix(
+  seed: number,
+  fixed: Partial<Record<MixFeatureName, boolean>> = {},
+): StormMix {
   const rng = newRng(seed, 'mix');
   const chapter = pick(rng, [T, T, T, G, P, P, P, R, R]);
   // Each feature has its own random stream, so that adding one does not change what known seeds draw.
-  const isDrawn = (name: IngredientName): boolean => {
-    const { in: chapters, percent, late, needs } = INGREDIENTS[name];
+  const isDrawn = (name: MixFeatureName): boolean => {
+    const { in: chapters, percent, late, needs } = MIX_FEATURES[name];
     if (fixed[name] !== undefined) return fixed[name];
     if (late === true && seed <= LAST_PINNED_SEED) return false;
     if (needs !== undefined && !isDrawn(needs)) return false;
-    const share = percent ?? (chapters.includes(chapter) ? OWN : OTHER);
+    const share = percent ?? (chapters.includes(chapter) ? IN_FOCUS_PERCENT : OFF_FOCUS_PERCENT);
     return below(newRng(seed, `mix ${name}`), 100) < share;
   };
-  const drawn = INGREDIENT_NAMES.filter(isDrawn);
+  const drawn = MIX_FEATURE_NAMES.filter(isDrawn);
   const hasWork = drawn.some((name) =>
     ['raw', '2pc', 'async', '1pc', 'pessimistic'].includes(name),
   );
@@ -225,22 +228,22 @@ export function drawMix(seed: number, fixed: Partial<Record<IngredientName, bool
   };
 }
 
-export const actionsOf = ({ drawn }: Mix): Action[] =>
-  drawn.filter((name): name is Action => name in ACTIONS);
+export const actionsOf = ({ drawn }: StormMix): MixAction[] =>
+  drawn.filter((name): name is MixAction => name in ACTIONS);
 
-export const settingsOf = ({ drawn }: Mix): SettingChanges =>
+export const settingsOf = ({ drawn }: StormMix): SettingChanges =>
   Object.assign(
     // Heartbeats are most of the journal, and so most of a storm's cost.
     { 'replication.max-replicas': 3, 'raftstore.raft-heartbeat-ticks': 4 },
-    ...drawn.map((name) => INGREDIENTS[name].settings),
+    ...drawn.map((name) => MIX_FEATURES[name].settings),
   ) as SettingChanges;
 
 // Untranslated: only `loom storm` prints this.
-export const mixText = ({ stores, clients, seconds, drawn }: Mix): string =>
+export const mixText = ({ stores, clients, seconds, drawn }: StormMix): string =>
   `${stores} stores, ${clients} clients, ${seconds} s: ${drawn.join(' ')}`;
 
 /** A random mix with resolved-ts and some kind of transaction. It omits the unlocked key, whose locks nobody would clear. */
-export const staleReadMix = (seed: number): Mix =>
+export const staleReadMix = (seed: number): StormMix =>
   drawMix(seed, {
     'resolved-ts': true,
     'unlocked-keys': false,
@@ -248,7 +251,7 @@ export const staleReadMix = (seed: number): Mix =>
   });
 
 /** A random mix on busy stores. It omits `small-regions`, since the growing keys would create hundreds of Regions. */
-export const trafficMix = (seed: number): Mix =>
+export const trafficMix = (seed: number): StormMix =>
   drawMix(seed, {
     traffic: true,
     'small-regions': false,
@@ -257,8 +260,8 @@ export const trafficMix = (seed: number): Mix =>
 
 /** Combines frequent resolved-ts rounds and every kind of commit with only the given features. */
 export const safeTsMix =
-  (...more: IngredientName[]) =>
-  (): Mix => ({
+  (...more: MixFeatureName[]) =>
+  (): StormMix => ({
     chapter: T,
     stores: 3,
     clients: 3,
@@ -268,7 +271,7 @@ export const safeTsMix =
   });
 
 /** Tests only PD's leadership. Odd seeds have a lease that outlasts an election. */
-export const pdGroupMix = (seed: number): Mix => ({
+export const pdGroupMix = (seed: number): StormMix => ({
   chapter: T,
   stores: 3,
   clients: 4,
@@ -286,7 +289,7 @@ export const pdGroupMix = (seed: number): Mix => ({
 });
 
 /** Tests only merges. Odd seeds use raw keys and lease reads, and even seeds use transactions. */
-export const mergeMix = (seed: number): Mix => ({
+export const mergeMix = (seed: number): StormMix => ({
   chapter: R,
   stores: 3,
   clients: 4,
@@ -299,7 +302,7 @@ export const mergeMix = (seed: number): Mix => ({
 });
 
 /** Commits wait for merges, and little else happens: every new leader gets a fresh timestamp, which would hide an old one. */
-export const mergeUnderCommitsMix = (): Mix => ({
+export const mergeUnderCommitsMix = (): StormMix => ({
   chapter: T,
   stores: 3,
   clients: 4,
@@ -309,7 +312,7 @@ export const mergeUnderCommitsMix = (): Mix => ({
 });
 
 /** PD's deposed leaders come back, under a lease that outlasts an election. */
-export const pdComebackMix = (): Mix => ({
+export const pdRejoinMix = (): StormMix => ({
   chapter: T,
   stores: 3,
   clients: 2,
@@ -319,7 +322,7 @@ export const pdComebackMix = (): Mix => ({
 });
 
 /** Tests only a lost majority. With five replicas, two survive and can disagree. */
-export const recoveryMix = (): Mix => ({
+export const recoveryMix = (): StormMix => ({
   chapter: R,
   stores: 5,
   clients: 3,
@@ -329,7 +332,7 @@ export const recoveryMix = (): Mix => ({
 });
 
 /** One store is lost, and the disk of another stays almost full. */
-export const fullDiskMix = (): Mix => ({
+export const fullDiskMix = (): StormMix => ({
   chapter: P,
   stores: 3,
   clients: 2,
@@ -339,7 +342,7 @@ export const fullDiskMix = (): Mix => ({
 });
 
 /** Regions split and merge while a store is away and all others are replaced. */
-export const replacementMix = (): Mix => ({
+export const replacementMix = (): StormMix => ({
   chapter: P,
   stores: 3,
   clients: 2,
@@ -349,7 +352,7 @@ export const replacementMix = (): Mix => ({
 });
 
 /** Replicas are removed before their snapshots arrive, and their Regions are then merged away. */
-export const emptyPeerMix = (): Mix => ({
+export const emptyPeerMix = (): StormMix => ({
   chapter: P,
   stores: 5,
   clients: 2,
@@ -359,7 +362,7 @@ export const emptyPeerMix = (): Mix => ({
 });
 
 /** Placement rules change in a cluster that has few stores to spare. */
-export const tightRulesMix = (seed: number): Mix => ({
+export const tightRulesMix = (seed: number): StormMix => ({
   chapter: P,
   stores: 3 + (seed % 2),
   clients: 2,

@@ -5,8 +5,14 @@
 import { expect, test } from 'vitest';
 import { lackedBy } from '../../tikv/node/all-rules.ts';
 import { SAFE_TS_MIXES, stormWithout } from '../storm-rules.ts';
-import { drawMix, INGREDIENT_NAMES, staleReadMix, trafficMix, type IngredientName } from './mix.ts';
-import { runSwarm, swarmBreach } from './mixed-storm.ts';
+import {
+  drawMix,
+  MIX_FEATURE_NAMES,
+  staleReadMix,
+  trafficMix,
+  type MixFeatureName,
+} from './mix.ts';
+import { runSwarm, swarmViolation } from './mixed-storm.ts';
 
 test('every ingredient is drawn by some storms and left out by others', () => {
   const mixes = Array.from({ length: 200 }, (_, i) =>
@@ -16,14 +22,14 @@ test('every ingredient is drawn by some storms and left out by others', () => {
     ...[1, 2, 3, 4, 5, 101, 102, 103, 104, 105, 106].map(trafficMix),
     ...Object.values(SAFE_TS_MIXES).flatMap((mix) => mix?.() ?? []),
   );
-  for (const name of INGREDIENT_NAMES) {
+  for (const name of MIX_FEATURE_NAMES) {
     const count = mixes.filter(({ drawn }) => drawn.includes(name)).length;
     expect(count, name).toBeGreaterThan(0);
     expect(count, name).toBeLessThan(150);
   }
 });
 
-test.each<[seed: number, names: IngredientName[], cause: 'lateTimeoutNow' | 'missingLock' | null]>([
+test.each<[seed: number, names: MixFeatureName[], cause: 'lateTimeoutNow' | 'missingLock' | null]>([
   [12, ['async', 'lost-answers', 'splits', 'short-backoff'], null],
   [43, ['gc', 'clock-jumps', 'pd-crashes'], null],
   [21, ['members', 'placement-rules', 'hibernation', 'deleted-stores'], 'missingLock'],
@@ -68,7 +74,7 @@ test.each<[rule: string, judge: string, seed: number]>([
   'without %s, a storm ends with "%s"',
   async (rule, judge, seed) => {
     // The seeds were found in edition 5, and later corrections change their runs.
-    expect(await swarmBreach(seed, [rule, ...lackedBy(5)])).toMatch(new RegExp(`^${judge}`));
+    expect(await swarmViolation(seed, [rule, ...lackedBy(5)])).toMatch(new RegExp(`^${judge}`));
   },
   120_000,
 );

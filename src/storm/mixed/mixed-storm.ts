@@ -1,52 +1,52 @@
 // A mixed storm is a fault-injection test whose clients, faults and settings are chosen at random from its seed. After
 // the faults end, it checks that the cluster makes progress again.
 
-import { between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
-import { openOperations, storesOf } from '../../projections/topics/cluster/questions.ts';
+import { between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
+import { openOperations, storesOf } from '../../projections/topics/cluster/selectors.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import type { TxnMode } from '../../tikv/client/request.ts';
 import { storeNode, type Micros, type NodeId } from '../../tikv/ids.ts';
-import type { Habits } from '../profiles/bank-counter.ts';
+import type { BankClientOptions } from '../profiles/bank-client.ts';
 import { TXN_STEPS } from '../profiles/bank-storm.ts';
-import { Tellers } from '../profiles/bank-tellers.ts';
+import { BankWorkload } from '../profiles/bank-workload.ts';
 import { ReplicaReads } from './replica-reads.ts';
 import {
   knownCauseOf,
   playStorm,
-  type Breach,
+  type StormViolation,
   type Storm,
   type StormKind,
   type StormResult,
 } from '../run/storm-run.ts';
-import { Strikes, type Step } from '../run/strikes.ts';
+import { FaultScheduler, type ProtocolStep } from '../run/fault-scheduler.ts';
 import { newNemesis, OPEN_MAX, request, unreadable, type Nemesis } from '../profiles/nemesis.ts';
-import { BLOWS, forceRetry, spreadOut, zoneOf, type FaultContext } from './actions.ts';
+import { FAULT_ACTIONS, forceRetry, spreadOut, zoneOf, type FaultContext } from './actions.ts';
 import { BusyStores } from './busy-stores.ts';
-import { ALMOST_FULL, comeToRest, makeProgressPossible } from './calm.ts';
+import { ALMOST_FULL, waitUntilIdle, makeProgressPossible } from './recovery-phase.ts';
 import {
   actionsOf,
   drawMix,
   settingsOf,
-  type Action,
-  type Chapter,
-  type IngredientName,
-  type Mix,
+  type MixAction,
+  type StormFocus,
+  type MixFeatureName,
+  type StormMix,
 } from './mix.ts';
-import { MERGE_STEPS, Merges } from './merges.ts';
-import { Comebacks } from './pd-group.ts';
-import { Disaster } from './recovery.ts';
-import { Replacement } from './replacement.ts';
-import { Shrinks } from './shrinks.ts';
+import { MERGE_STEPS, MergeDriver } from './merges.ts';
+import { PdRejoinDriver } from './pd-faults.ts';
+import { MajorityLoss } from './recovery.ts';
+import { StoreReplacement } from './replacement.ts';
+import { RegionShrinker } from './shrinks.ts';
 import { StaleReads } from './stale-reads.ts';
 
 /**
  * The protocol steps at which the storm injects faults. A fault that is due waits for one of the `frequent` steps. A
  * `rare` step can trigger one even if none is due, because it would otherwise almost never be hit.
  */
-const STEPS: Readonly<Record<Chapter, Record<'frequent' | 'rare', readonly Step[]>>> = {
+const STEPS: Readonly<Record<StormFocus, Record<'frequent' | 'rare', readonly ProtocolStep[]>>> = {
   transactions: {
     frequent: [...TXN_STEPS, ...TXN_STEPS.map(() => 'txn/prewritten' as const)],
     rare: ['client/txn-fell-back', 'txn/secondaries-checked'],
@@ -74,16 +74,17 @@ const STEPS: Readonly<Record<Chapter, Record<'frequent' | 'rare', readonly Step[
  * How long before a fault ends its target may get a follow-up fault. This exposes bugs that appear only around the end of
  * a fault.
  */
-const ENCORE_BEFORE: Micros = 50_000;
+const FOLLOW_UP_LEAD: Micros = 50_000;
 
 /**
  * Whether the action cuts network links. Such actions are used just before held messages are released, because a late
  * message does the most harm when its sender cannot receive the answers.
  */
-const isCut = (action: Action): boolean =>
+const isCut = (action: MixAction): boolean =>
   ['partitions', 'cut-links', 'cut-off-leaders'].includes(action);
 
-const stopsClient = (action: Action): boolean => ['cut-off-clients', 'pd-crashes'].includes(action);
+const stopsClient = (action: MixAction): boolean =>
+  ['cut-off-clients', 'pd-crashes'].includes(action);
 
 /** How long `#hound` waits for a client to retry. It is longer than the client's timeout. */
 const RETRY_WITHIN: Micros = 2_500_000;
@@ -94,7 +95,7 @@ const KEYS = ['a', 'b', 'c', 'd', 'e', 'f'];
  * Returns the maximum number of journal records that a storm may produce. The limit is several times what the busiest
  * storm needs, yet a runaway storm reaches it within seconds.
  */
-const recordsMax = ({ seconds }: Mix): number => 200_000 + seconds * 10_000;
+const recordsMax = ({ seconds }: StormMix): number => 200_000 + seconds * 10_000;
 
 /** Runs the seed's storm, but skips the replay that checks its recording. */
 export function runSwarmOnce(
@@ -108,15 +109,15 @@ export function runSwarmOnce(
 }
 
 /** Runs the seed's storm, and returns its first violation or null. */
-export const swarmBreach = async (
+export const swarmViolation = async (
   seed: number,
   broken: readonly string[],
   mix = drawMix(seed),
-): Promise<Breach | null> => (await runSwarmOnce(seed, broken, mix)).breaches[0] ?? null;
+): Promise<StormViolation | null> => (await runSwarmOnce(seed, broken, mix)).breaches[0] ?? null;
 
 export const runSwarm = (
   seed: number,
-  mix: Mix,
+  mix: StormMix,
   broken: readonly string[] = [],
 ): Promise<StormResult> => playStorm(seed, new SwarmStorm(seed, mix, broken));
 
@@ -124,21 +125,21 @@ export class SwarmStorm implements StormKind {
   readonly cluster: ClusterConfig;
   readonly recordsMax: number;
   isRunOnce = false;
-  readonly #mix: Mix;
+  readonly #mix: StormMix;
   readonly #rng: Rng;
-  readonly #strikes = new Strikes();
+  readonly #strikes = new FaultScheduler();
   /** Drives the clients that run bank transactions. It is null in a storm without transactions. */
-  readonly #tellers: Tellers | null;
+  readonly #tellers: BankWorkload | null;
   /** Removes voters until a Region has only one. It is null unless the mix includes `shrinking-regions`. */
-  readonly #shrinks: Shrinks | null;
+  readonly #shrinks: RegionShrinker | null;
   /** Keeps splitting and merging Regions. It is null unless the mix includes `merges`. */
-  readonly #merges: Merges | null;
+  readonly #merges: MergeDriver | null;
   /** Cuts off PD's leader until another member takes over. It is null unless the mix includes `pd-comebacks`. */
-  readonly #comebacks: Comebacks | null;
+  readonly #comebacks: PdRejoinDriver | null;
   /** Kills a majority for good, then runs unsafe recovery. It is null unless the mix includes `lost-majority`. */
-  readonly #disaster: Disaster | null;
+  readonly #disaster: MajorityLoss | null;
   /** Replaces the stores while one of them is away. It is null unless the mix includes `replaced-stores`. */
-  readonly #replacement: Replacement | null;
+  readonly #replacement: StoreReplacement | null;
   /** The store whose disk stays almost full. It is null unless the mix includes `lasting-full-disk`. */
   readonly #full: NodeId | null;
   /** Sends stale reads, and checks that safe-ts catches up. It is null unless the mix includes `resolved-ts`. */
@@ -148,7 +149,7 @@ export class SwarmStorm implements StormKind {
   readonly #raw: Nemesis;
   readonly #rawClients: readonly NodeId[];
   readonly #replicaReads = new ReplicaReads();
-  readonly #misrouted: Breach[] = [];
+  readonly #misrouted: StormViolation[] = [];
   readonly #lost: NodeId[] = [];
   /** The time at which fault injection ends. It is null until the clients have started. */
   #endsAt: Micros | null = null;
@@ -157,7 +158,7 @@ export class SwarmStorm implements StormKind {
   #encores: {
     readonly at: Micros;
     readonly context: FaultContext;
-    readonly actions: readonly Action[];
+    readonly actions: readonly MixAction[];
   }[] = [];
   #hounded: { readonly context: FaultContext; readonly until: Micros } | null = null;
   /**
@@ -166,16 +167,16 @@ export class SwarmStorm implements StormKind {
   #noEndBefore: Micros = 0;
   #calmSince: Micros = 0;
 
-  constructor(seed: number, mix: Mix, broken: readonly string[]) {
+  constructor(seed: number, mix: StormMix, broken: readonly string[]) {
     const { stores, clients } = mix;
     this.#mix = mix;
     this.#rng = newRng(seed, 'swarm storm');
     this.recordsMax = recordsMax(mix);
-    this.#shrinks = this.#has('shrinking-regions') ? new Shrinks(seed) : null;
-    this.#merges = this.#has('merges') ? new Merges(seed) : null;
-    this.#comebacks = this.#has('pd-comebacks') ? new Comebacks(seed) : null;
-    this.#disaster = this.#has('lost-majority') ? new Disaster(seed, this.#lost) : null;
-    this.#replacement = this.#has('replaced-stores') ? new Replacement(seed) : null;
+    this.#shrinks = this.#has('shrinking-regions') ? new RegionShrinker(seed) : null;
+    this.#merges = this.#has('merges') ? new MergeDriver(seed) : null;
+    this.#comebacks = this.#has('pd-comebacks') ? new PdRejoinDriver(seed) : null;
+    this.#disaster = this.#has('lost-majority') ? new MajorityLoss(seed, this.#lost) : null;
+    this.#replacement = this.#has('replaced-stores') ? new StoreReplacement(seed) : null;
     this.#staleReads = this.#has('resolved-ts') ? new StaleReads(seed, KEYS) : null;
     this.#busy = this.#has('traffic') ? new BusyStores(seed, `c${clients}`) : null;
     const full = storeNode(between(newRng(seed, 'full disk'), 1, stores));
@@ -185,20 +186,21 @@ export class SwarmStorm implements StormKind {
       ...newNemesis(seed, this.#has('follower-reads') ? 'elections' : 'calm'),
       keys: KEYS,
     };
-    const habits = habitsOf(mix);
-    const tellers = habits === null ? 0 : Math.max(1, clients - Number(this.#has('raw')));
-    this.#tellers = habits && new Tellers({ seed, accounts: KEYS, habits, clients: tellers });
+    const options = bankOptionsOf(mix);
+    const tellers = options === null ? 0 : Math.max(1, clients - Number(this.#has('raw')));
+    this.#tellers =
+      options && new BankWorkload({ seed, accounts: KEYS, habits: options, clients: tellers });
     this.#rawClients = Array.from({ length: clients - tellers }, (_, i) => `c${tellers + i + 1}`);
     this.cluster = {
       stores,
       clients,
       settings: settingsOf(mix),
-      ...(habits === null ? {} : { accounts: KEYS }),
+      ...(options === null ? {} : { accounts: KEYS }),
       ...(broken.length === 0 ? {} : { broken }),
     };
   }
 
-  readonly #has = (name: IngredientName): boolean => this.#mix.drawn.includes(name);
+  readonly #has = (name: MixFeatureName): boolean => this.#mix.drawn.includes(name);
 
   readonly knownCause = knownCauseOf;
 
@@ -221,21 +223,21 @@ export class SwarmStorm implements StormKind {
   async act(storm: Storm): Promise<void> {
     const { conductor, world } = storm;
     const rng = this.#rng;
-    const strikes = this.#strikes;
+    const faults = this.#strikes;
     const shrinks = this.#shrinks;
     if (this.#endsAt === null) await this.#begin(storm);
     await this.#tellers?.work(storm);
     await this.#busy?.act(storm);
     if (this.#has('stale-reads')) await this.#staleReads?.act(storm);
-    if (this.#rawClients.length > 0 && luck(rng, 80_000) && hasRoom(world))
+    if (this.#rawClients.length > 0 && chance(rng, 80_000) && canSendMore(world))
       await conductor.give(request(this.#raw, world, this.#rawClients));
-    const reached = await strikes.advance(
+    const reached = await faults.advance(
       conductor,
       conductor.now + between(rng, 1, 40_000),
       shrinks === null ? undefined : () => shrinks.isDue(world),
     );
     await shrinks?.act(storm);
-    await this.#replacement?.act(storm, strikes);
+    await this.#replacement?.act(storm, faults);
     await this.#disaster?.act(storm);
     for (const command of this.#merges?.due(conductor.now, () => this.#contextAt(world, null)) ??
       [])
@@ -244,9 +246,9 @@ export class SwarmStorm implements StormKind {
       await conductor.give(command);
     if (!(await this.#hound(storm, reached))) await this.#strikeIfDue(storm, reached);
     for (const { id: node, status } of Object.values(world.nodes))
-      if (status === 'down' && !strikes.isStruck(node) && !this.#lost.includes(node))
-        strikes.endAt(this.#later(storm), node, { type: 'restart', node });
-    await strikes.endDue(conductor);
+      if (status === 'down' && !faults.isStruck(node) && !this.#lost.includes(node))
+        faults.endAt(this.#later(storm), node, { type: 'restart', node });
+    await faults.endDue(conductor);
     for (const node of this.#lost)
       if (world.nodes[node]?.status !== 'down') await conductor.give({ type: 'kill', node });
     storm.breaches.push(...this.#misrouted.splice(0));
@@ -259,17 +261,17 @@ export class SwarmStorm implements StormKind {
   async #strikeIfDue(storm: Storm, reached: JournalRecord | null): Promise<void> {
     const { conductor, world } = storm;
     const rng = this.#rng;
-    const strikes = this.#strikes;
+    const faults = this.#strikes;
     // Inject faults if an awaited protocol step has occurred, or if the next injection is overdue by `pace`.
     if (reached !== null || conductor.now >= this.#strikeAt + this.#mix.pace)
       await this.#strike(storm, this.#contextAt(world, reached));
-    const due = this.#encores.filter(({ at }) => conductor.now >= at - ENCORE_BEFORE);
-    this.#encores = this.#encores.filter((encore) => !due.includes(encore));
+    const due = this.#encores.filter(({ at }) => conductor.now >= at - FOLLOW_UP_LEAD);
+    this.#encores = this.#encores.filter((followUp) => !due.includes(followUp));
     for (const { context, actions } of due) await this.#strike(storm, context, actions);
     const { frequent, rare } = STEPS[this.#mix.chapter];
-    strikes.wanted = [
+    faults.wanted = [
       ...(conductor.now >= this.#strikeAt ? [pick(rng, frequent)] : []),
-      ...(conductor.now >= this.#struckAt + 30_000 ? rare.filter(() => luck(rng, 300_000)) : []),
+      ...(conductor.now >= this.#struckAt + 30_000 ? rare.filter(() => chance(rng, 300_000)) : []),
       ...(this.#merges === null ? [] : [pick(rng, MERGE_STEPS)]),
     ];
   }
@@ -280,19 +282,19 @@ export class SwarmStorm implements StormKind {
    */
   async #hound(storm: Storm, reached: JournalRecord | null): Promise<boolean> {
     const { conductor, world } = storm;
-    const hounded = this.#hounded;
-    if (hounded === null) {
+    const retry = this.#hounded;
+    if (retry === null) {
       if (!this.#has('hounded-retries') || reached?.event.type !== 'txn/prewritten') return false;
-      if (Object.keys(world.regions).length >= KEYS.length || luck(this.#rng, 300_000))
+      if (Object.keys(world.regions).length >= KEYS.length || chance(this.#rng, 300_000))
         return false;
       const context = this.#contextAt(world, reached);
       for (const command of forceRetry(context)) await conductor.give(command);
       this.#hounded = { context, until: conductor.now + RETRY_WITHIN };
-    } else if (reached?.id.node === hounded.context.client) {
+    } else if (reached?.id.node === retry.context.client) {
       this.#hounded = null;
       this.#noEndBefore = conductor.now + between(this.#rng, 1, 5) * 1_000_000;
-      await this.#strike(storm, hounded.context, actionsOf(this.#mix).filter(stopsClient));
-    } else if (conductor.now >= hounded.until) this.#hounded = null;
+      await this.#strike(storm, retry.context, actionsOf(this.#mix).filter(stopsClient));
+    } else if (conductor.now >= retry.until) this.#hounded = null;
     this.#strikes.wanted =
       this.#hounded === null ? [] : ['client/region-invalidated', 'client/txn-fell-back'];
     return true;
@@ -320,14 +322,14 @@ export class SwarmStorm implements StormKind {
   async #strike(
     storm: Storm,
     context: FaultContext,
-    actions: readonly Action[] = actionsOf(this.#mix),
+    actions: readonly MixAction[] = actionsOf(this.#mix),
   ): Promise<void> {
     const { conductor } = storm;
     const rng = this.#rng;
     this.#struckAt = conductor.now;
     this.#strikeAt = conductor.now + between(rng, 0, this.#mix.pace);
     for (let left = actions.length === 0 ? 0 : between(rng, 1, 3); left > 0; left--) {
-      const [begin, end = [], lasts] = BLOWS[pick(rng, actions)](context);
+      const [begin, end = [], lasts] = FAULT_ACTIONS[pick(rng, actions)](context);
       for (const command of begin)
         if ((await conductor.give(command)).ok && command.type === 'kill-at')
           this.#tellers?.trapped.add(command.node);
@@ -339,7 +341,7 @@ export class SwarmStorm implements StormKind {
         this.#strikeAt = this.#struckAt = at;
         return;
       }
-      if (end.length > 0 && luck(rng, 150_000)) this.#encores.push({ at, context, actions });
+      if (end.length > 0 && chance(rng, 150_000)) this.#encores.push({ at, context, actions });
     }
   }
 
@@ -375,7 +377,7 @@ export class SwarmStorm implements StormKind {
         ...(this.#tellers === null ? [] : (['txn'] as const)),
         ...(this.#rawClients.length === 0 ? [] : (['raw'] as const)),
       ],
-      store: stores.includes(node) && luck(rng, 700_000) ? node : pick(rng, stores),
+      store: stores.includes(node) && chance(rng, 700_000) ? node : pick(rng, stores),
       client: operation?.client ?? pick(rng, Object.keys(world.clients)),
       region: regionOf(step) ?? pick(rng, regions.length === 0 ? [1] : regions),
     };
@@ -395,8 +397,8 @@ export class SwarmStorm implements StormKind {
 
   readonly finish = async (storm: Storm): Promise<void> => this.#tellers?.finish(storm);
 
-  async afterwards(storm: Storm): Promise<readonly Breach[]> {
-    const stuck = await comeToRest(storm, this.#calmSince);
+  async afterwards(storm: Storm): Promise<readonly StormViolation[]> {
+    const stuck = await waitUntilIdle(storm, this.#calmSince);
     if (stuck.length > 0) return stuck;
     const audit = await this.#disaster?.audit(storm);
     if (audit?.hasTorn === true) this.#tellers?.excuse();
@@ -410,7 +412,7 @@ export class SwarmStorm implements StormKind {
   }
 }
 
-const hasRoom = (world: World): boolean =>
+const canSendMore = (world: World): boolean =>
   openOperations(world).filter(({ op }) => !isLoadOp(op)).length < OPEN_MAX;
 
 function regionOf(step: JournalRecord | null): number | null {
@@ -422,8 +424,8 @@ function regionOf(step: JournalRecord | null): number | null {
 /**
  * Returns the transaction modes and workload settings of the bank's clients, or null if the mix has no transactions.
  */
-function habitsOf({ drawn, stores }: Mix): Habits | null {
-  const has = (name: IngredientName) => drawn.includes(name);
+function bankOptionsOf({ drawn, stores }: StormMix): BankClientOptions | null {
+  const has = (name: MixFeatureName) => drawn.includes(name);
   const optimistic: TxnMode[] = [
     ...(has('2pc') ? [{}] : []),
     ...(has('async') ? [{ asyncCommit: true } as const] : []),

@@ -1,17 +1,17 @@
 // Simulates the permanent loss of a majority during a mixed storm. The administrator attempts an unsafe recovery either
 // while other faults continue or after they have ended. An attempt is repeated only if a fault disturbed it.
 
-import { between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
-import { storesOf } from '../../projections/topics/cluster/questions.ts';
+import { between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
+import { storesOf } from '../../projections/topics/cluster/selectors.ts';
 import { isRecovering } from '../../projections/state/recovery.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { storeNode, type Micros, type NodeId, type StoreId } from '../../tikv/ids.ts';
-import { promiseOf, recoveryProblem, resolvedRemains } from '../recovery/aftermath.ts';
+import { takeForecast, recoveryProblem, resolvedFinalState } from '../recovery/postconditions.ts';
 import { RecoveryLedger } from '../recovery/ledger.ts';
-import { forecastProblems, isDamaged, type Promised } from '../recovery/oracle.ts';
-import type { Breach, Storm } from '../run/storm-run.ts';
+import { forecastProblems, isDamaged, type ForecastSnapshot } from '../recovery/oracle.ts';
+import type { StormViolation, Storm } from '../run/storm-run.ts';
 import { joining } from './actions.ts';
 
 /** A fault still disturbs a recovery for this long after its end, because the survivors are catching up. */
@@ -20,7 +20,7 @@ const AFTERMATH: Micros = 3_000_000;
 interface Attempt {
   readonly since: Micros;
   /** Null if an earlier attempt has already rolled keys back, because the oracle can model only one loss. */
-  readonly promised: Promised | null;
+  readonly promised: ForecastSnapshot | null;
 }
 
 /** Every command counts as a fault, except client requests and the recovery itself. */
@@ -28,7 +28,7 @@ const isFault = (command: Command): boolean =>
   command.type !== 'request' &&
   !(command.type === 'pd' && command.request.type === 'remove-failed-stores');
 
-export class Disaster {
+export class MajorityLoss {
   readonly #rng: Rng;
   /** The storm's list of stores that stay down. */
   readonly #lost: NodeId[];
@@ -47,7 +47,7 @@ export class Disaster {
     this.#rng = newRng(seed, 'disaster');
     this.#lost = lost;
     this.#dueAt = between(this.#rng, 3_500_000, 9_000_000);
-    this.#isPatient = luck(newRng(seed, 'patience'), 500_000);
+    this.#isPatient = chance(newRng(seed, 'patience'), 500_000);
   }
 
   /** Whether any keys have been recovered from a survivor or recreated empty. */
@@ -80,7 +80,7 @@ export class Disaster {
       .map(({ storeId }) => storeNode(storeId));
     // The replica that is furthest behind has most to lose.
     const applied = (node: NodeId) => world.replicas[node]?.[region.id]?.applied ?? 0;
-    const spared = luck(this.#rng, 100_000) ? 0 : Math.floor(voters.length / 2);
+    const spared = chance(this.#rng, 100_000) ? 0 : Math.floor(voters.length / 2);
     const doomed = voters.toSorted((a, b) => applied(a) - applied(b)).slice(spared);
     this.#lost.push(...doomed.filter((node) => !this.#lost.includes(node)));
     for (const node of doomed) await conductor.give({ type: 'kill', node });
@@ -97,10 +97,10 @@ export class Disaster {
     const { conductor, world } = storm;
     const stores = this.#failed(world);
     const since = conductor.now;
-    const promised = this.hasRecovered ? null : promiseOf(storm, stores);
+    const forecast = this.hasRecovered ? null : takeForecast(storm, stores);
     const request = { type: 'remove-failed-stores', stores, timeout: 15_000_000 } as const;
     await conductor.give({ type: 'pd', request });
-    return { since, promised };
+    return { since, promised: forecast };
   }
 
   #hasFault({ nodes, links, holds }: World): boolean {
@@ -115,7 +115,7 @@ export class Disaster {
   }
 
   /** Closes a finished attempt. If PD accepted it and no fault disturbed it, it is the last one and must have succeeded. */
-  async #conclude(storm: Storm): Promise<Breach | null> {
+  async #conclude(storm: Storm): Promise<StormViolation | null> {
     const { world } = storm;
     const attempt = this.#open;
     this.#open = null;
@@ -126,7 +126,7 @@ export class Disaster {
   }
 
   /** Makes one recovery attempt after the faults have ended. Returns what is stuck, or null. */
-  async recover(storm: Storm): Promise<Breach | null> {
+  async recover(storm: Storm): Promise<StormViolation | null> {
     const { world } = storm;
     if (this.#last !== null) return null;
     const isSilent = (id: StoreId): boolean => world.pd.stores[id]?.state !== 'Up';
@@ -141,16 +141,19 @@ export class Disaster {
   }
 
   /** Audits the disks once the cluster has settled. `hasTorn` means that a committed transaction is wholly or partly missing. */
-  async audit(storm: Storm): Promise<{ hasTorn: boolean; breaches: readonly Breach[] }> {
+  async audit(storm: Storm): Promise<{ hasTorn: boolean; breaches: readonly StormViolation[] }> {
     if (!this.hasStruck) return { hasTorn: false, breaches: [] };
     const ledger = this.#ledger;
-    const remains = await resolvedRemains(storm, []);
-    if (typeof remains === 'string') return { hasTorn: false, breaches: [remains] };
-    const promised = this.#last?.promised ?? null;
+    const finalState = await resolvedFinalState(storm, []);
+    if (typeof finalState === 'string') return { hasTorn: false, breaches: [finalState] };
+    const forecast = this.#last?.promised ?? null;
     const txns = [...ledger.txns.values()];
     return {
-      hasTorn: this.hasRecovered && txns.some((txn) => isDamaged(txn, ledger, remains)),
-      breaches: promised === null ? [] : forecastProblems({ ledger, promised, remains }),
+      hasTorn: this.hasRecovered && txns.some((txn) => isDamaged(txn, ledger, finalState)),
+      breaches:
+        forecast === null
+          ? []
+          : forecastProblems({ ledger, promised: forecast, remains: finalState }),
     };
   }
 }

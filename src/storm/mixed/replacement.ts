@@ -2,19 +2,19 @@
 // left to tell it what happened to its Regions.
 
 import { newRng, pick } from '../../base/rng.ts';
-import { storesOf } from '../../projections/topics/cluster/questions.ts';
+import { storesOf } from '../../projections/topics/cluster/selectors.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { isTombstone } from '../run/progress.ts';
 import type { Storm } from '../run/storm-run.ts';
-import type { Strikes } from '../run/strikes.ts';
+import type { FaultScheduler } from '../run/fault-scheduler.ts';
 import { joining } from './actions.ts';
-import { isNeeded } from './calm.ts';
+import { isNeeded } from './recovery-phase.ts';
 
 /** By this time, the first actions have created a few Regions. */
 const BEGINS_AT = 5_000_000;
 const NEW_STORES = 3;
 
-export class Replacement {
+export class StoreReplacement {
   readonly #seed: number;
   /** The old stores that still run. Null until the replacement has begun. */
   #leaving: readonly NodeId[] | null = null;
@@ -23,10 +23,10 @@ export class Replacement {
     this.#seed = seed;
   }
 
-  async act(storm: Storm, strikes: Strikes): Promise<void> {
+  async act(storm: Storm, faults: FaultScheduler): Promise<void> {
     const { conductor, world } = storm;
     if (conductor.now < BEGINS_AT) return;
-    this.#leaving ??= await this.#begin(storm, strikes);
+    this.#leaving ??= await this.#begin(storm, faults);
     const isEmpty = (node: NodeId) => isTombstone(world, node) && !isNeeded(world, node);
     const node = this.#leaving.find(isEmpty);
     if (node !== undefined) {
@@ -40,11 +40,11 @@ export class Replacement {
       await conductor.give({ type: 'pd', request: { type: 'delete-store', store: next.id } });
   }
 
-  async #begin({ conductor, world }: Storm, strikes: Strikes): Promise<NodeId[]> {
+  async #begin({ conductor, world }: Storm, faults: FaultScheduler): Promise<NodeId[]> {
     const stores = storesOf(world);
     const node = pick(newRng(this.#seed, 'replacement'), stores);
     await conductor.give({ type: 'kill', node });
-    strikes.endAt(Infinity, node, { type: 'restart', node });
+    faults.endAt(Infinity, node, { type: 'restart', node });
     for (let i = 0; i < NEW_STORES; i++) await conductor.give(joining(world));
     return stores.filter((other) => other !== node);
   }

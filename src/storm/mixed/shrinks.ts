@@ -1,8 +1,8 @@
 // Removes voters until a Region has only one, killing leaders in the middle of these changes. A storm's other membership
 // changes keep at least two voters, and PD repairs a Region long before random faults would shrink it that far.
 
-import { between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
-import { leaderOf } from '../../projections/topics/cluster/questions.ts';
+import { between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
+import { leaderOf } from '../../projections/topics/cluster/selectors.ts';
 import type { World } from '../../projections/state/world.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import type { Storm } from '../run/storm-run.ts';
@@ -13,7 +13,7 @@ const STAGES = ['appended', 'commit', 'commit', 'applied'] as const;
 /** The longest time between two changes. They have to come faster than PD's repairs. */
 const PAUSE_MAX: Micros = 500_000;
 
-interface Aim {
+interface KillTarget {
   readonly node: NodeId;
   readonly region: RegionId;
   readonly stage: (typeof STAGES)[number];
@@ -21,9 +21,9 @@ interface Aim {
   readonly after: number;
 }
 
-export class Shrinks {
+export class RegionShrinker {
   readonly #rng: Rng;
-  #aim: Aim | null = null;
+  #aim: KillTarget | null = null;
   #nextAt: Micros = 0;
 
   constructor(seed: number) {
@@ -52,7 +52,7 @@ export class Shrinks {
   }
 
   /** Removes or demotes a follower of the Region that has the fewest left. Returns null if the leader is spared. */
-  async #shrink({ conductor, world }: Storm): Promise<Aim | null> {
+  async #shrink({ conductor, world }: Storm): Promise<KillTarget | null> {
     const rng = this.#rng;
     const [smallest] = Object.values(world.regions)
       .flatMap(({ region: { id: region, peers } }) => {
@@ -68,13 +68,13 @@ export class Shrinks {
     const node = leader.store;
     const after = leader.log.lastIndex;
     const change = {
-      do: luck(rng, 700_000) ? 'remove-peer' : 'demote',
+      do: chance(rng, 700_000) ? 'remove-peer' : 'demote',
       store: pick(rng, followers).storeId,
     } as const;
     const request = { type: 'change-peer', changes: [change] } as const;
     await conductor.give({ type: 'admin', node, region, request });
     // An election takes seconds, so a Region whose leader died at every step would seldom get small.
-    const isStruck = luck(rng, followers.length === 1 ? 800_000 : 150_000);
-    return isStruck ? { node, region, stage: pick(rng, STAGES), after } : null;
+    const shouldKill = chance(rng, followers.length === 1 ? 800_000 : 150_000);
+    return shouldKill ? { node, region, stage: pick(rng, STAGES), after } : null;
   }
 }

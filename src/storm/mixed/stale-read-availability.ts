@@ -17,10 +17,10 @@ import { encodeKey } from '../../tikv/mvcc/key.ts';
 import type { Ts } from '../../tikv/mvcc/timestamp.ts';
 import { isRoutineCall } from '../../tikv/pd/message.ts';
 import { peerById, regionHolds, type Peer, type Region } from '../../tikv/raftstore/region.ts';
-import type { Breach } from '../run/storm-run.ts';
+import type { StormViolation } from '../run/storm-run.ts';
 
 /** A replica that could have answered for a key at every moment so far. */
-interface Server {
+interface CapableReplica {
   readonly key: Bytes;
   readonly region: Region;
   readonly peer: Peer;
@@ -34,13 +34,13 @@ interface OpenRead {
   readonly client: NodeId;
   readonly keys: readonly Bytes[];
   ts: Ts;
-  servers: Server[];
+  servers: CapableReplica[];
   /** Set if the client had to ask PD for the GC safe point, which it needs before returning a result. */
   needsPd?: true;
 }
 
 export class StaleReadAvailability {
-  readonly breaches: Breach[] = [];
+  readonly breaches: StormViolation[] = [];
   readonly counts = { staleOwed: 0 };
   /** A separate world, because the storm's own advances a whole batch at a time and skips intermediate states. */
   readonly #world = newWorld();
@@ -84,7 +84,7 @@ export class StaleReadAvailability {
   }
 
   /** Whether the store's queue is full, or its oldest request may no longer get a response in time. */
-  #isTooBusy({ client }: OpenRead, { peer }: Server): boolean {
+  #isTooBusy({ client }: OpenRead, { peer }: CapableReplica): boolean {
     const { traffic, settings, links, at } = this.#world;
     const store = storeNode(peer.storeId);
     const length = traffic.queues[store]?.length ?? 0;
@@ -114,20 +114,20 @@ const asksForSafePoint = (event: LoomEvent): boolean =>
   event.message.call.type === 'get-gc-state' &&
   !isRoutineCall(event.message.id);
 
-const replicasOf = ({ regions }: World, key: Bytes): Server[] =>
+const replicasOf = ({ regions }: World, key: Bytes): CapableReplica[] =>
   Object.values(regions)
     .filter(({ region }) => regionHolds(region, encodeKey(key)))
     .flatMap(({ region }) =>
       region.peers.map((peer) => ({ key, region, peer, isKnown: false, isListed: true })),
     );
 
-const describes = (known: Region | null | undefined, { region, peer }: Server): boolean =>
+const describes = (known: Region | null | undefined, { region, peer }: CapableReplica): boolean =>
   known?.epoch.version === region.epoch.version && peerById(known, peer.id) !== undefined;
 
-const isCached = ({ clients }: World, { client }: OpenRead, server: Server): boolean =>
+const isCached = ({ clients }: World, { client }: OpenRead, server: CapableReplica): boolean =>
   describes(clients[client]?.cache[server.region.id]?.region, server);
 
-function isListed(world: World, { client }: OpenRead, server: Server): boolean {
+function isListed(world: World, { client }: OpenRead, server: CapableReplica): boolean {
   const pd = pdLeader(world);
   return (
     pd !== null &&
@@ -138,7 +138,7 @@ function isListed(world: World, { client }: OpenRead, server: Server): boolean {
 }
 
 /** A replica that missed a split or merge refuses the current epoch, and a forced leader refuses everything. */
-function canServe(world: World, { client, ts }: OpenRead, server: Server): boolean {
+function canServe(world: World, { client, ts }: OpenRead, server: CapableReplica): boolean {
   const store = storeNode(server.peer.storeId);
   const replica = world.replicas[store]?.[server.region.id];
   return (

@@ -4,12 +4,12 @@
 
 import { isStaleRead } from '../../projections/topics/transactions/staleness.ts';
 import type { Bytes } from '../../base/bytes.ts';
-import { isLostKey, type Loss } from '../../sim/judges/losses.ts';
+import { isLostKey, type DataLoss } from '../../sim/judges/losses.ts';
 import { RaftPast } from '../../sim/judges/raft-past.ts';
 import { isData } from '../../sim/judges/txn-past.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
-import type { Breach } from '../run/storm-run.ts';
+import type { StormViolation } from '../run/storm-run.ts';
 
 interface Version {
   readonly key: Bytes;
@@ -24,7 +24,7 @@ interface Read extends Version {
   readonly began: number;
 }
 
-interface Asked {
+interface PendingRead {
   readonly keys: readonly Bytes[];
   readonly at: Ts | null;
   readonly began: number;
@@ -36,14 +36,14 @@ export class StaleReadOracle {
   readonly counts = { staleAtFollowers: 0, staleAtLeader: 0, staleFellBack: 0 };
   /** By key and commit timestamp. */
   readonly #commits = new Map<string, Version>();
-  readonly #open = new Map<number, Asked>();
+  readonly #open = new Map<number, PendingRead>();
   /** By client and call. */
-  readonly #calls = new Map<string, Asked | undefined>();
+  readonly #calls = new Map<string, PendingRead | undefined>();
   /** The stale read whose call is sent next. */
-  #routed: Asked | undefined;
+  #routed: PendingRead | undefined;
   readonly #reads: Read[] = [];
   readonly #past = new RaftPast();
-  readonly #losses: Loss[] = [];
+  readonly #losses: DataLoss[] = [];
 
   note(record: JournalRecord): void {
     const { event, id, n } = record;
@@ -67,11 +67,11 @@ export class StaleReadOracle {
           this.#calls.set(`${id.node} ${event.message.id}`, this.#routed);
         return;
       case 'raftstore/read-served': {
-        const asked = this.#calls.get(`${event.client} ${event.request}`);
-        if (asked === undefined || asked.way === 'staleFellBack') return;
-        if (event.path !== 'stale') asked.way = 'staleFellBack';
+        const pending = this.#calls.get(`${event.client} ${event.request}`);
+        if (pending === undefined || pending.way === 'staleFellBack') return;
+        if (event.path !== 'stale') pending.way = 'staleFellBack';
         else if (this.#past.peer(event.region, id.node)?.role === 'Leader')
-          asked.way = 'staleAtLeader';
+          pending.way = 'staleAtLeader';
         return;
       }
       case 'client/op-ended': {
@@ -90,14 +90,14 @@ export class StaleReadOracle {
     }
   }
 
-  #lose(loss: Loss): void {
+  #lose(loss: DataLoss): void {
     this.#losses.push(loss);
     for (const [place, commit] of this.#commits)
       if (isAfter(commit, loss)) this.#commits.delete(place);
   }
 
   /** Call this once no locks are left. A read is skipped if it may have seen entries that a recovery then lost. */
-  wrongReads(): Breach[] {
+  wrongReads(): StormViolation[] {
     const commits = [...this.#commits.values()].toSorted((a, b) => a.ts - b.ts);
     return this.#reads.flatMap((read) => {
       if (this.#losses.some((loss) => isAfter(read, loss) && read.began < loss.until)) return [];
@@ -111,5 +111,5 @@ export class StaleReadOracle {
   }
 }
 
-const isAfter = ({ key, n }: Version, loss: Loss): boolean =>
+const isAfter = ({ key, n }: Version, loss: DataLoss): boolean =>
   n > loss.since && isLostKey(loss, 'txn', key);

@@ -3,10 +3,10 @@ import { labAfter } from '../../testing/harness/drivers/lab-after.ts';
 import { withSaves } from '../../testing/harness/drivers/replays.ts';
 import { StaleReadOracle } from './stale-read-oracle.ts';
 import { stormWithout } from '../storm-rules.ts';
-import { safeTsMix, staleReadMix, type IngredientName } from './mix.ts';
+import { safeTsMix, staleReadMix, type MixFeatureName } from './mix.ts';
 import { runSwarm, runSwarmOnce } from './mixed-storm.ts';
 
-test.each<[seed: number, names: IngredientName[]]>([
+test.each<[seed: number, names: MixFeatureName[]]>([
   [126, ['zones', 'merges', 'hibernation', 'short-logs', 'pessimistic']],
   // Several reads at one timestamp run into the same lock.
   [10_024, ['stale-reads']],

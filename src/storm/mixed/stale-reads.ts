@@ -3,8 +3,8 @@
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { switchStaleReads } from '../../projections/explanations/actions/offer.ts';
-import { between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
-import { openOperations, storesOf } from '../../projections/topics/cluster/questions.ts';
+import { between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
+import { openOperations, storesOf } from '../../projections/topics/cluster/selectors.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
@@ -12,8 +12,8 @@ import { storeNode } from '../../tikv/ids.ts';
 import type { Ts } from '../../tikv/mvcc/timestamp.ts';
 import { StaleReadAvailability } from './stale-read-availability.ts';
 import { StaleReadOracle } from './stale-read-oracle.ts';
-import type { Breach, Storm } from '../run/storm-run.ts';
-import { demand } from './calm.ts';
+import type { StormViolation, Storm } from '../run/storm-run.ts';
+import { requireProgress } from './recovery-phase.ts';
 
 const OPEN_READS_MAX = 6;
 /** Read ages range from too recent for any replica to old enough that garbage collection may have passed them. */
@@ -39,7 +39,7 @@ export class StaleReads {
 
   async act({ conductor, world }: Storm): Promise<void> {
     const open = openOperations(world).filter(({ request }) => request.type === 'read');
-    if (open.length >= OPEN_READS_MAX || !luck(this.#rng, 200_000)) return;
+    if (open.length >= OPEN_READS_MAX || !chance(this.#rng, 200_000)) return;
     const client = pick(this.#rng, Object.keys(world.clients));
     await conductor.give({ type: 'request', client, request: this.#request(world) });
   }
@@ -48,33 +48,33 @@ export class StaleReads {
     const rng = this.#rng;
     const first = pick(rng, this.#keys);
     const share = pick(rng, [0, 300_000, 1_000_000]);
-    const keys = this.#keys.filter((key) => key === first || luck(rng, share));
+    const keys = this.#keys.filter((key) => key === first || chance(rng, share));
     const store = between(rng, 1, storesOf(world).length);
     // Bugs show up first right at a replica's safe-ts.
     const edges = Object.values(world.replicas[storeNode(store)] ?? {}).map(
       ({ safeTs }) => safeTs + between(rng, 0, 1),
     );
-    const at = luck(rng, 250_000) ? Math.max(1, pick(rng, [this.#issued, ...edges])) : null;
+    const at = chance(rng, 250_000) ? Math.max(1, pick(rng, [this.#issued, ...edges])) : null;
     const read = {
       type: 'stale',
-      store: luck(rng, 600_000) ? store : null,
+      store: chance(rng, 600_000) ? store : null,
       agoMs: at === null ? pick(rng, AGES_MS) : 0,
-      isBound: at === null && luck(rng, 500_000),
+      isBound: at === null && chance(rng, 500_000),
     } as const;
     return { type: 'read', keys, at, read };
   }
 
   /** The locks must be gone by now, because a lock holds its Region's safe-ts back indefinitely. */
-  async afterwards(storm: Storm): Promise<readonly Breach[]> {
+  async afterwards(storm: Storm): Promise<readonly StormViolation[]> {
     Object.assign(storm.counts, this.#oracle.counts, this.#availability.counts);
     await storm.conductor.give(switchStaleReads(true));
     const target = this.#issued;
-    await demand(storm, () => behind(storm.world, target));
+    await requireProgress(storm, () => behind(storm.world, target));
     return [...this.#oracle.wrongReads(), ...this.#availability.breaches];
   }
 }
 
-function behind({ regions, replicas, pd }: World, target: Ts): Breach[] {
+function behind({ regions, replicas, pd }: World, target: Ts): StormViolation[] {
   const names = Object.values(regions).flatMap(({ region: { id, peers } }) =>
     peers
       .filter(({ storeId }) => (replicas[storeNode(storeId)]?.[id]?.safeTs ?? 0) < target)

@@ -5,9 +5,9 @@
 import { SETTINGS } from '../../tikv/config.ts';
 import { storeNode, type RegionId, type StoreId } from '../../tikv/ids.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
-import { leaderOf, storesOf } from '../../projections/topics/cluster/questions.ts';
+import { leaderOf, storesOf } from '../../projections/topics/cluster/selectors.ts';
 import type { World } from '../../projections/state/world.ts';
-import { tilingOf, type Breach } from '../run/storm-run.ts';
+import { tilingProblem, type StormViolation } from '../run/storm-run.ts';
 
 const SIZE_MIN = SETTINGS['pd.min-region-size'].teach;
 const LEADER_TOLERANCE = SETTINGS['schedule.leader-tolerance'].teach;
@@ -16,10 +16,10 @@ const LEADER_TOLERANCE = SETTINGS['schedule.leader-tolerance'].teach;
  * Checks that PD's tree tiles the key space, that each Region has identical voting replicas on exactly the stores it
  * lists, and that PD knows each leader.
  */
-export function ownersProblems(world: World): Breach[] {
+export function ownersProblems(world: World): StormViolation[] {
   const known = Object.values(world.pd.regions);
-  const gap = tilingOf(known.map(({ region }) => region));
-  const problems: Breach[] = gap === null ? [] : [`PD: ${gap}`];
+  const gap = tilingProblem(known.map(({ region }) => region));
+  const problems: StormViolation[] = gap === null ? [] : [`PD: ${gap}`];
   const held = new Map<RegionId, Region[]>();
   for (const store of storesOf(world))
     for (const { region, described } of Object.values(world.replicas[store] ?? {})) {
@@ -47,14 +47,14 @@ const has = (world: World, store: StoreId, region: RegionId): boolean =>
 const isSame = (a: Region, b: Region): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 /** The properties of a Region that matter for balancing. */
-export interface Weighed {
+export interface RegionWeight {
   readonly size: number;
   readonly leader: StoreId;
   readonly stores: readonly StoreId[];
 }
 
 /** What PD knows of each Region. */
-export const weighedBy = ({ pd }: World): Weighed[] =>
+export const regionWeights = ({ pd }: World): RegionWeight[] =>
   Object.values(pd.regions).map(({ region, leader }) => ({
     size: pd.flow[region.id]?.approximateSize ?? 0,
     leader: leader.storeId,
@@ -68,15 +68,16 @@ export const weighedBy = ({ pd }: World): Weighed[] =>
  * does not move hot Regions, but there are none here because writes have stopped.
  */
 export function evennessProblems(
-  regions: readonly Weighed[],
+  regions: readonly RegionWeight[],
   serving: readonly StoreId[],
-): Breach[] {
-  const sizeOf = ({ size }: Weighed) => Math.max(SIZE_MIN, size);
-  const sum = (some: readonly Weighed[]) => some.reduce((bytes, each) => bytes + sizeOf(each), 0);
+): StormViolation[] {
+  const sizeOf = ({ size }: RegionWeight) => Math.max(SIZE_MIN, size);
+  const sum = (some: readonly RegionWeight[]) =>
+    some.reduce((bytes, each) => bytes + sizeOf(each), 0);
   const average = Math.floor(sum(regions) / regions.length);
   const leads = (store: StoreId) => regions.filter(({ leader }) => leader === store).length;
   const bytesOn = (store: StoreId) => sum(regions.filter(({ stores }) => stores.includes(store)));
-  const problems: Breach[] = [];
+  const problems: StormViolation[] = [];
   for (const region of regions) {
     const { leader, stores } = region;
     const tolerance = Math.max(average, sizeOf(region));

@@ -3,18 +3,18 @@
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { must } from '../../base/assert.ts';
-import { below, between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
+import { below, between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import { PD_NODE, type Micros, type NodeId } from '../../tikv/ids.ts';
-import { storesOf } from '../../projections/topics/cluster/questions.ts';
-import { Tellers } from './bank-tellers.ts';
+import { storesOf } from '../../projections/topics/cluster/selectors.ts';
+import { BankWorkload } from './bank-workload.ts';
 import { HeldCommits } from './held-commits.ts';
-import { aimOf, type Profile } from './profiles.ts';
-import type { Breach, Storm, StormKind } from '../run/storm-run.ts';
-import { Strikes } from '../run/strikes.ts';
+import { profileConfigOf, type StormProfile } from './profiles.ts';
+import type { StormViolation, Storm, StormKind } from '../run/storm-run.ts';
+import { FaultScheduler } from '../run/fault-scheduler.ts';
 import { fault, newNemesis, type Nemesis } from './nemesis.ts';
 
 /** The steps of a transaction, and of what it depends on, at which a fault may be injected. */
@@ -64,7 +64,7 @@ export const HELD_CALLS = [
 
 interface Plan {
   readonly seed: number;
-  readonly profile: Profile;
+  readonly profile: StormProfile;
   readonly seconds: number;
 }
 
@@ -73,9 +73,9 @@ export class BankStorm implements StormKind {
   readonly #of: Plan;
   readonly #nemesis: Nemesis;
   readonly #rng: Rng;
-  readonly #tellers: Tellers;
+  readonly #tellers: BankWorkload;
   readonly #held: HeldCommits;
-  readonly #strikes = new Strikes();
+  readonly #strikes = new FaultScheduler();
 
   /** Only every fourth seed is replayed. */
   readonly isRunOnce: boolean;
@@ -88,8 +88,8 @@ export class BankStorm implements StormKind {
     this.#held = new HeldCommits(of.seed);
     const accounts = this.#nemesis.keys;
     this.cluster = { ...cluster, accounts };
-    const habits = must(aimOf(of.profile).habits, 'what clients do');
-    this.#tellers = new Tellers({ seed: of.seed, accounts, habits, clients: cluster.clients });
+    const habits = must(profileConfigOf(of.profile).habits, 'what clients do');
+    this.#tellers = new BankWorkload({ seed: of.seed, accounts, habits, clients: cluster.clients });
   }
 
   readonly watch = (records: readonly JournalRecord[]): void => {
@@ -108,21 +108,21 @@ export class BankStorm implements StormKind {
     const { conductor, world } = storm;
     const rng = this.#rng;
     const tellers = this.#tellers;
-    const strikes = this.#strikes;
+    const faults = this.#strikes;
     if (tellers.clients.length === 0) await tellers.open(storm);
     await tellers.work(storm);
     await this.#held.continueDue(storm, false);
-    const reached = await strikes.advance(conductor, conductor.now + between(rng, 1, 40_000));
+    const reached = await faults.advance(conductor, conductor.now + between(rng, 1, 40_000));
     if (reached !== null) await this.#strike(storm, reached.id.node);
     // The target step changes often, because some steps do not occur for a long time.
-    if (luck(rng, 60_000))
-      strikes.wanted = [pick(rng, this.#of.profile === 'held' ? HELD_STEPS : TXN_STEPS)];
-    if (below(rng, 100) < aimOf(this.#of.profile).faults)
+    if (chance(rng, 60_000))
+      faults.wanted = [pick(rng, this.#of.profile === 'held' ? HELD_STEPS : TXN_STEPS)];
+    if (below(rng, 100) < profileConfigOf(this.#of.profile).faults)
       await conductor.give(fault(this.#nemesis, world));
     for (const { id, status } of Object.values(world.nodes))
-      if (status === 'down' && !strikes.isStruck(id))
+      if (status === 'down' && !faults.isStruck(id))
         this.#relieve(conductor.now, id, { type: 'restart', node: id });
-    await strikes.endDue(conductor);
+    await faults.endDue(conductor);
     storm.breaches.push(...tellers.wrong.splice(0));
   }
 
@@ -131,7 +131,7 @@ export class BankStorm implements StormKind {
     await this.#held.continueDue(storm, true);
   };
 
-  afterwards(storm: Storm): Promise<readonly Breach[]> {
+  afterwards(storm: Storm): Promise<readonly StormViolation[]> {
     return this.#tellers.afterwards(storm);
   }
 
@@ -142,7 +142,7 @@ export class BankStorm implements StormKind {
   async #strike({ conductor, world }: Storm, reached: NodeId): Promise<void> {
     const rng = this.#rng;
     const stores = storesOf(world);
-    const node = luck(rng, 700_000) ? reached : pick(rng, [PD_NODE, ...stores]);
+    const node = chance(rng, 700_000) ? reached : pick(rng, [PD_NODE, ...stores]);
     const still = stores.filter((id) => world.nodes[id]?.status !== 'up');
     if (stores.includes(node) && (still.length + 1) * 2 > stores.length) return;
     const [begin, end] = pick(rng, this.#waysToStrike(node, stores));
@@ -150,18 +150,18 @@ export class BankStorm implements StormKind {
     if ((await conductor.give(begin)).ok && end !== null) this.#relieve(conductor.now, node, end);
   }
 
-  #waysToStrike(node: NodeId, stores: readonly NodeId[]): readonly Strike[] {
+  #waysToStrike(node: NodeId, stores: readonly NodeId[]): readonly FaultPair[] {
     const rng = this.#rng;
     const isLate = this.#of.profile === 'late';
     const kind = pick(rng, isLate ? ['kv-prewrite', 'kv-commit'] : HELD_CALLS);
     const to = pick(rng, stores);
-    const hold = (from: NodeId | null, only: NodeId | null): Strike => [
+    const hold = (from: NodeId | null, only: NodeId | null): FaultPair => [
       { type: 'hold-kind', kind, from, to: only },
       { type: 'release-kind', kind, from, to: only },
     ];
     // Hold calls to only one store, so that the others see the transaction continue.
     if (isLate) return [hold(null, to)];
-    const anyone: readonly Strike[] = [
+    const anyone: readonly FaultPair[] = [
       [{ type: 'kill', node }, null],
       [
         { type: 'pause', node },
@@ -169,13 +169,13 @@ export class BankStorm implements StormKind {
       ],
     ];
     // A client's messages are already in flight by now, so only `kill-at` can stop it in the middle of a step.
-    const trap = (client: NodeId): Strike => [
+    const trap = (client: NodeId): FaultPair => [
       { type: 'kill-at', node: client, step: pick(rng, COMMIT_STEPS) },
       null,
     ];
     if (this.#of.profile === 'garbage') return [trap(pick(rng, this.#tellers.clients))];
     if (!isClient(node)) return anyone;
-    return [...anyone, hold(node, luck(rng, 500_000) ? null : to), trap(node)];
+    return [...anyone, hold(node, chance(rng, 500_000) ? null : to), trap(node)];
   }
 
   #relieve(now: Micros, node: NodeId, command: Command): void {
@@ -185,6 +185,6 @@ export class BankStorm implements StormKind {
 }
 
 /** The commands that start and end a fault. Without the second, the node is restarted automatically. */
-type Strike = readonly [Command, Command | null];
+type FaultPair = readonly [Command, Command | null];
 
 const isClient = (node: NodeId): boolean => node.startsWith('c');

@@ -2,11 +2,11 @@
 // be present at every stage, and the stores must be as balanced as PD promises.
 
 import { expect, test } from 'vitest';
-import type { Lab } from '../../lab/lab.ts';
+import type { ClusterLab } from '../../lab/lab.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
-import { evennessProblems, weighedBy } from './balance-invariants.ts';
+import { evennessProblems, regionWeights } from './balance-invariants.ts';
 
 /** A cluster of three stores that was filled until it split many times. */
 async function filled(seed: number): Promise<Growth> {
@@ -16,10 +16,10 @@ async function filled(seed: number): Promise<Growth> {
 }
 
 class Growth {
-  readonly lab: Lab;
+  readonly lab: ClusterLab;
   readonly #written = new Map<string, string>();
 
-  private constructor(lab: Lab) {
+  private constructor(lab: ClusterLab) {
     this.lab = lab;
   }
 
@@ -66,7 +66,7 @@ class Growth {
 
   /** Checks that PD has no replica move or leader transfer left to make. */
   expectEven(stores: readonly number[]): void {
-    expect(evennessProblems(weighedBy(this.lab.world), stores)).toEqual([]);
+    expect(evennessProblems(regionWeights(this.lab.world), stores)).toEqual([]);
   }
 
   /** Waits until PD has been idle for a while. */

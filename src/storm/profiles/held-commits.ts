@@ -1,6 +1,6 @@
 // Continues a storm's held commits: most of them soon, and some only after their locks could have expired.
 
-import { between, luck, newRng, type Rng } from '../../base/rng.ts';
+import { between, chance, newRng, type Rng } from '../../base/rng.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { Storm } from '../run/storm-run.ts';
@@ -18,7 +18,7 @@ export class HeldCommits {
     if (event.type === 'client/commit-continued') this.#due.delete(id.node);
     if (event.type === 'node/killed') this.#due.delete(event.node);
     if (event.type !== 'client/commit-held') return;
-    const longest = luck(this.#rng, 120_000) ? 7_000_000 : 200_000;
+    const longest = chance(this.#rng, 120_000) ? 7_000_000 : 200_000;
     this.#due.set(id.node, at + between(this.#rng, 0, longest));
   }
 
@@ -26,7 +26,7 @@ export class HeldCommits {
   async continueDue({ conductor }: Storm, isOver: boolean): Promise<void> {
     for (const [client, at] of this.#due) {
       if (at > conductor.now && !isOver) continue;
-      const toEnd = isOver || luck(this.#rng, 100_000);
+      const toEnd = isOver || chance(this.#rng, 100_000);
       await conductor.give({ type: 'continue-commit', client, toEnd });
     }
   }

@@ -6,8 +6,8 @@
 // writer, lost and reordered messages, partitions, crashes, membership changes and splits.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
-import { below, between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
-import { openOperations, storesOf } from '../../projections/topics/cluster/questions.ts';
+import { below, between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
+import { openOperations, storesOf } from '../../projections/topics/cluster/selectors.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
@@ -15,14 +15,14 @@ import type { ClientRequest } from '../../tikv/client/request.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { BankStorm } from './bank-storm.ts';
-import { evennessProblems, ownersProblems, weighedBy } from './balance-invariants.ts';
+import { evennessProblems, ownersProblems, regionWeights } from './balance-invariants.ts';
 import { NO_SPLITS, QUIET_PD } from '../run/quiet-pd.ts';
 import { readerStorm } from './reader-storm.ts';
-import { aimOf, isBank, type Profile } from './profiles.ts';
+import { profileConfigOf, isBank, type StormProfile } from './profiles.ts';
 import {
   playStorm,
-  playToBreach,
-  type Breach,
+  playToViolation,
+  type StormViolation,
   type Storm,
   type StormKind,
   type StormResult,
@@ -31,7 +31,7 @@ import { fault, newNemesis, nextAction, pauseBetween, unreadable } from './nemes
 
 export interface StormPlan {
   readonly seed: number;
-  readonly profile: Profile | 'generic' | 'splits' | 'readers';
+  readonly profile: StormProfile | 'generic' | 'splits' | 'readers';
   /** The duration of the faults, in virtual seconds. */
   readonly seconds: number;
   readonly stores?: number;
@@ -41,21 +41,24 @@ export interface StormPlan {
 }
 
 export const runStorm = (plan: StormPlan): Promise<StormResult> =>
-  playStorm(plan.seed, kindOf(plan));
+  playStorm(plan.seed, stormKindOf(plan));
 
-export const runToBreach = (plan: StormPlan): Promise<StormResult> =>
-  playToBreach(plan.seed, kindOf(plan));
+export const runToViolation = (plan: StormPlan): Promise<StormResult> =>
+  playToViolation(plan.seed, stormKindOf(plan));
 
-export const breachOf = async (plan: StormPlan): Promise<Breach | null> =>
-  (await runToBreach(plan)).breaches[0] ?? null;
+export const firstViolationOf = async (plan: StormPlan): Promise<StormViolation | null> =>
+  (await runToViolation(plan)).breaches[0] ?? null;
 
-export function kindOf(plan: StormPlan): StormKind {
+export function stormKindOf(plan: StormPlan): StormKind {
   const { profile } = plan;
   if (profile === 'splits') return splits(plan);
   if (profile === 'generic') return generic(plan);
   if (profile === 'readers') return readerStorm(plan.seed, plan.seconds, plan.broken);
   if (!isBank(profile)) return nemesis(plan, profile);
-  return new BankStorm({ ...plan, profile }, clusterOf(plan, aimOf(profile).settings ?? {}));
+  return new BankStorm(
+    { ...plan, profile },
+    clusterOf(plan, profileConfigOf(profile).settings ?? {}),
+  );
 }
 
 const clusterOf = (
@@ -66,10 +69,10 @@ const clusterOf = (
 const isPast = ({ seconds }: StormPlan, { conductor }: Storm): boolean =>
   conductor.now >= seconds * 1_000_000;
 
-function nemesis(plan: StormPlan, profile: Profile): StormKind {
+function nemesis(plan: StormPlan, profile: StormProfile): StormKind {
   const drawn = newNemesis(plan.seed, profile);
   const settings = {
-    ...aimOf(profile).settings,
+    ...profileConfigOf(profile).settings,
     // Without check-quorum, a leader keeps sending to silent peers, so snapshots reach a store whose disk is busy.
     ...(profile === 'members' ? { 'raftstore.check-quorum': plan.seed % 3 === 0 } : {}),
   };
@@ -91,14 +94,14 @@ const WRITER = 'c2';
 const READER = 'c3';
 
 /** Keeps a writer and a reader busy under the given faults, and scans all keys at the end. */
-function remembered(
+function writerStorm(
   plan: StormPlan,
   settings: SettingChanges,
   faults: (world: World) => readonly Command[],
   appends = true,
 ): Omit<StormKind, 'isOver'> {
   const rng = newRng(plan.seed, 'splits storm');
-  const roughness = between(rng, 80_000, 250_000);
+  const faultRate = between(rng, 80_000, 250_000);
   const load = { kind: 'append', rate: between(rng, 15, 30), duration: null } as const;
   let values = 0;
   return {
@@ -116,9 +119,10 @@ function remembered(
         conductor.give({ type: 'request', client, request });
       if (isFree(WRITER)) await ask(WRITER, write(rng, values));
       const from = pick(rng, ['key', 'log', keyOf(rng)]);
-      if (luck(rng, 200_000) && isFree(READER))
+      if (chance(rng, 200_000) && isFree(READER))
         await ask(READER, { type: 'scan', from, to: '', limit: 30 });
-      if (luck(rng, roughness)) for (const command of faults(world)) await conductor.give(command);
+      if (chance(rng, faultRate))
+        for (const command of faults(world)) await conductor.give(command);
     },
     /** This scan reads every key and is part of the checked operation history, so it must find all acknowledged writes. */
     async afterwards(storm) {
@@ -134,12 +138,12 @@ function remembered(
 const keyOf = (rng: Rng): string => `key${String(below(rng, 400)).padStart(3, '0')}`;
 
 const write = (rng: Rng, n: number): ClientRequest =>
-  luck(rng, 800_000)
+  chance(rng, 800_000)
     ? { type: 'put', key: keyOf(rng), value: `v${n}` }
     : { type: 'delete', key: keyOf(rng) };
 
 /** PD counts as idle after this long without operators, which exceeds its scheduler and Region heartbeat intervals. */
-const REST = 6_000_000;
+const IDLE_FOR = 6_000_000;
 const SPLITS = 50;
 
 /**
@@ -158,7 +162,7 @@ function splits(plan: StormPlan): StormKind {
     'raftstore.hibernate-regions': plan.seed % 2 === 1,
     'client.lease-reads': plan.seed % 3 === 0,
   };
-  const writing = remembered(plan, settings, (world) => [fault(drawn, world)]);
+  const writing = writerStorm(plan, settings, (world) => [fault(drawn, world)]);
   // No Region is ever removed, so every Region but the first comes from a split.
   const isSplit = ({ world }: Storm) => Object.keys(world.regions).length > SPLITS;
   return {
@@ -167,19 +171,19 @@ function splits(plan: StormPlan): StormKind {
     async afterwards(storm) {
       const { world, conductor } = storm;
       let since = conductor.now;
-      const rests = () => {
+      const isIdle = () => {
         if (Object.keys(world.pd.operators).length > 0) since = conductor.now;
-        return conductor.now - since >= REST;
+        return conductor.now - since >= IDLE_FOR;
       };
       const found = [
-        await storm.settle('PD does not rest', rests),
+        await storm.settle('PD does not rest', isIdle),
         await storm.settle('owners differ', () => ownersProblems(world).length === 0),
       ];
       return [
         ...found.filter((problem) => problem !== null),
         ...ownersProblems(world),
         ...evennessProblems(
-          weighedBy(world),
+          regionWeights(world),
           Object.values(world.pd.stores).map(({ id }) => id),
         ),
         ...(await writing.afterwards(storm)),
@@ -215,7 +219,7 @@ function generic(plan: StormPlan): StormKind {
   const faults = (world: World): Command[] => {
     if (on.length === 0) return [];
     // Occasionally kill all stores at once.
-    if (on.includes('kill') && luck(rng, 30_000))
+    if (on.includes('kill') && chance(rng, 30_000))
       return storesOf(world).map((node) => ({ type: 'kill', node }));
     for (;;) {
       const command = fault(pick(rng, drawn), world);
@@ -224,6 +228,6 @@ function generic(plan: StormPlan): StormKind {
       if (on.includes(kind) && !ofClient) return [command];
     }
   };
-  const writing = remembered(plan, settings, faults, isOn(0));
+  const writing = writerStorm(plan, settings, faults, isOn(0));
   return { ...writing, isOver: (storm) => isPast(plan, storm) };
 }

@@ -2,21 +2,21 @@
 // engine, never on one particular schedule.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
-import { below, between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
+import { below, between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
 import type { Command } from '../../sim/command.ts';
 import type { ReadPath } from '../../tikv/client/request.ts';
 import { PD_NODE, type NodeId, type RegionId } from '../../tikv/ids.ts';
-import { leaderOf, openOperations, storesOf } from '../../projections/topics/cluster/questions.ts';
+import { leaderOf, openOperations, storesOf } from '../../projections/topics/cluster/selectors.ts';
 import { linkKey, type World } from '../../projections/state/world.ts';
-import type { AdminRequest, WantedChange } from '../../tikv/raftstore/admin-command.ts';
+import type { AdminRequest, RequestedChange } from '../../tikv/raftstore/admin-command.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
-import { aimOf, isBank, type FaultKind, type Profile } from './profiles.ts';
-import type { Breach, Storm } from '../run/storm-run.ts';
+import { profileConfigOf, isBank, type FaultKind, type StormProfile } from './profiles.ts';
+import type { StormViolation, Storm } from '../run/storm-run.ts';
 import { straggle } from './straggler.ts';
 
 export interface Nemesis {
   readonly rng: Rng;
-  readonly profile: Profile;
+  readonly profile: StormProfile;
   /** The keys that the clients contend for. */
   readonly keys: readonly string[];
   writes: number;
@@ -24,13 +24,13 @@ export interface Nemesis {
 }
 
 /** Whether the profile splits Regions, so that there are several. */
-const isSplitting = (profile: Profile): boolean =>
+const isSplitting = (profile: StormProfile): boolean =>
   ['regions', 'routes'].includes(profile) || isBank(profile);
 
-export const newNemesis = (seed: number, profile: Profile): Nemesis => ({
+export const newNemesis = (seed: number, profile: StormProfile): Nemesis => ({
   rng: newRng(seed, `storm ${profile}`),
   profile,
-  keys: (aimOf(profile).keys ?? 'abcde').split(''),
+  keys: (profileConfigOf(profile).keys ?? 'abcde').split(''),
   writes: 0,
   destroyed: 0,
 });
@@ -45,7 +45,7 @@ export const OPEN_MAX = 12;
 /** Draws the next fault or request, or null for none. If the cluster refuses it, nothing happens. */
 export function nextAction(nemesis: Nemesis, world: World): Command | null {
   const { rng, profile } = nemesis;
-  if (below(rng, 100) < aimOf(profile).faults) return fault(nemesis, world);
+  if (below(rng, 100) < profileConfigOf(profile).faults) return fault(nemesis, world);
   return openOperations(world).length < OPEN_MAX ? request(nemesis, world) : null;
 }
 
@@ -59,7 +59,7 @@ export function request(
   const client = pick(rng, clients);
   const key = pick(rng, keys);
   // Reads renew a lease and leave the logs equal, so that another store can win.
-  if (nemesis.profile === 'leases' && luck(rng, 950_000))
+  if (nemesis.profile === 'leases' && chance(rng, 950_000))
     return { type: 'request', client, request: { type: 'get', key } };
   nemesis.writes += 1;
   const value = `v${nemesis.writes}`;
@@ -71,7 +71,7 @@ export function request(
     case 3:
       return { type: 'request', client, request: { type: 'delete', key } };
     case 4: {
-      const previous = luck(rng, 300_000)
+      const previous = chance(rng, 300_000)
         ? null
         : `v${between(rng, Math.max(1, nemesis.writes - 20), nemesis.writes)}`;
       return { type: 'request', client, request: { type: 'cas', key, previous, value } };
@@ -91,8 +91,8 @@ export function request(
  * Reads each key after the faults have ended. These reads are part of the operation history, so they must find what was
  * acknowledged.
  */
-export async function unreadable(storm: Storm, keys: readonly string[]): Promise<Breach[]> {
-  const wrong: Breach[] = [];
+export async function unreadable(storm: Storm, keys: readonly string[]): Promise<StormViolation[]> {
+  const wrong: StormViolation[] = [];
   for (const key of keys) {
     const outcome = await storm.ask('c1', [{ type: 'get', key }]);
     if (outcome?.status !== 'ok')
@@ -103,14 +103,14 @@ export async function unreadable(storm: Storm, keys: readonly string[]): Promise
 
 /** In the `elections` profile, half of the reads go to a replica. */
 function readPath({ rng, profile }: Nemesis, world: World): { readonly read?: ReadPath } {
-  if (profile !== 'elections' || luck(rng, 500_000)) return {};
+  if (profile !== 'elections' || chance(rng, 500_000)) return {};
   const stores = Object.values(world.nodes).filter(({ kind }) => kind === 'store');
   return { read: { type: 'replica', store: pick(rng, stores).number } };
 }
 
 export function fault(nemesis: Nemesis, world: World): Command {
   const { rng, profile } = nemesis;
-  const weights = Object.entries(aimOf(profile).kinds) as [FaultKind, number][];
+  const weights = Object.entries(profileConfigOf(profile).kinds) as [FaultKind, number][];
   let left = below(
     rng,
     weights.reduce((sum, [, weight]) => sum + weight, 0),
@@ -135,7 +135,7 @@ export function faultOfKind(kind: FaultKind, nemesis: Nemesis, world: World): Co
     case 'link':
       return link(nemesis, world);
     case 'heal':
-      return { type: 'heal', node: luck(rng, 700_000) ? null : store };
+      return { type: 'heal', node: chance(rng, 700_000) ? null : store };
     case 'disk':
       return disk(nemesis, store);
     case 'behind':
@@ -173,10 +173,10 @@ function power({ rng, profile }: Nemesis, world: World): Command {
   const nodes = profile === 'splits' ? all.filter(({ kind }) => kind !== 'client') : all;
   if (profile === 'leases') return restartFollower(world);
   const down = nodes.filter((node) => node.status === 'down');
-  if (down.length > 0 && (down.length * 2 >= nodes.length || luck(rng, 600_000)))
+  if (down.length > 0 && (down.length * 2 >= nodes.length || chance(rng, 600_000)))
     return { type: 'restart', node: pick(rng, down).id };
   const stores = nodes.filter((node) => node.kind === 'store');
-  return { type: 'kill', node: pick(rng, luck(rng, 800_000) ? stores : nodes).id };
+  return { type: 'kill', node: pick(rng, chance(rng, 800_000) ? stores : nodes).id };
 }
 
 function destroy(nemesis: Nemesis, stores: number, store: NodeId): Command {
@@ -212,16 +212,16 @@ function cut(nemesis: Nemesis, world: World): Command {
     return { type: 'partition', groups: [[leader], [lost]], oneWay: false };
   }
   // A store cut off from the leader requests votes from stores that can still reach the leader.
-  if (profile === 'elections' && luck(rng, 600_000)) {
+  if (profile === 'elections' && chance(rng, 600_000)) {
     const stores = storesOf(world);
     const groups = [[leader ?? pick(rng, stores)], [pick(rng, stores)]];
     return { type: 'partition', groups, oneWay: false };
   }
-  if (luck(rng, 300_000)) return { type: 'isolate', node: pick(rng, nodes) };
-  if (luck(rng, 200_000)) return { type: 'cut', from: pick(rng, nodes), to: pick(rng, nodes) };
+  if (chance(rng, 300_000)) return { type: 'isolate', node: pick(rng, nodes) };
+  if (chance(rng, 200_000)) return { type: 'cut', from: pick(rng, nodes), to: pick(rng, nodes) };
   const groups: NodeId[][] = [[], []];
   for (const node of nodes) groups[below(rng, 2)]?.push(node);
-  return { type: 'partition', groups, oneWay: luck(rng, 200_000) };
+  return { type: 'partition', groups, oneWay: chance(rng, 200_000) };
 }
 
 /** Cuts a leader off from the other stores, but not from PD or the clients. */
@@ -236,13 +236,13 @@ function cutFromStores(nemesis: Nemesis, world: World): Command {
 /** Delays a store's messages to PD by up to three seconds. */
 function slowToPd(rng: Rng, from: NodeId): Command {
   const latency = between(rng, 30, 3000) * 1000;
-  const faithful = { lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 };
-  return { type: 'link', from, to: PD_NODE, latency, jitter: 10_000, ...faithful };
+  const reliable = { lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 };
+  return { type: 'link', from, to: PD_NODE, latency, jitter: 10_000, ...reliable };
 }
 
 /** Makes a link between stores duplicate messages, and sometimes delay them by a whole term. */
-function unfaithful(rng: Rng, stores: readonly NodeId[]): Command {
-  const latency = between(rng, 2, luck(rng, 300_000) ? 2000 : 80) * 1000;
+function duplicatingLink(rng: Rng, stores: readonly NodeId[]): Command {
+  const latency = between(rng, 2, chance(rng, 300_000) ? 2000 : 80) * 1000;
   const duplicatePerMillion = between(rng, 0, 1_000_000);
   const qualities = { latency, jitter: 1000, duplicatePerMillion, lossPerMillion: 0 };
   const from = pick(rng, stores);
@@ -252,13 +252,13 @@ function unfaithful(rng: Rng, stores: readonly NodeId[]): Command {
 
 function link({ rng, profile }: Nemesis, world: World): Command {
   if (profile === 'routes') return slowToPd(rng, pick(rng, storesOf(world)));
-  if (profile === 'elections') return unfaithful(rng, storesOf(world));
+  if (profile === 'elections') return duplicatingLink(rng, storesOf(world));
   const nodes = Object.keys(world.nodes);
   const from = pick(rng, nodes);
   const to = pick(rng, nodes);
   const latency = between(rng, 2, 80) * 1000;
   const jitter = between(rng, 0, Math.floor(latency / 1000) - 1) * 1000;
-  const share = () => (luck(rng, 500_000) ? 0 : between(rng, 0, 300_000));
+  const share = () => (chance(rng, 500_000) ? 0 : between(rng, 0, 300_000));
   return {
     type: 'link',
     from,
@@ -292,12 +292,12 @@ function fallBehind({ rng }: Nemesis, world: World): Command {
     const by = between(rng, 1, 40) * 100_000;
     return { type: 'disk', node: pick(rng, followers), fault: { type: 'slow', by } };
   }
-  if (luck(rng, 200_000)) return { type: 'disk', node: slow, fault: { type: 'none' } };
-  if (luck(rng, 100_000)) return { type: 'campaign', node: slow, region: 1 };
+  if (chance(rng, 200_000)) return { type: 'disk', node: slow, fault: { type: 'none' } };
+  if (chance(rng, 100_000)) return { type: 'campaign', node: slow, region: 1 };
   if (Object.values(world.links).some((link) => link.from === slow && link.cut))
     return { type: 'heal', node: null };
   const others = stores.filter((id) => id !== slow);
-  const near = others.filter(() => luck(rng, 250_000));
+  const near = others.filter(() => chance(rng, 250_000));
   const far = others.filter((id) => !near.includes(id));
   if (far.length === 0) return { type: 'isolate', node: slow };
   return { type: 'partition', groups: [[slow, ...near], far], oneWay: false };
@@ -344,13 +344,13 @@ export function admin(
   const members = world.regions[region]?.region.peers ?? [];
   const role = (store: number) => members.find(({ storeId }) => storeId === store)?.role;
   const joint = members.some(({ role: is }) => is === 'IncomingVoter' || is === 'DemotingVoter');
-  if (joint && luck(rng, 600_000)) return ask({ type: 'change-peer', changes: [] });
+  if (joint && chance(rng, 600_000)) return ask({ type: 'change-peer', changes: [] });
   const voters = members.filter(({ role: is }) => is === 'Voter').length;
   const store = some();
-  if (isSplitting(profile) && luck(rng, 200_000)) {
+  if (isSplitting(profile) && chance(rng, 200_000)) {
     const bounds = [boundOf(isBank(profile) ? 'txn' : 'raw', pick(rng, keys))];
     return ask(
-      luck(rng, 300_000)
+      chance(rng, 300_000)
         ? { type: 'split', policy: 'scan', keys: [] }
         : { type: 'split', policy: 'usekey', keys: bounds },
     );
@@ -371,13 +371,13 @@ export function admin(
         type: 'change-peer',
         changes: [
           { do: 'join', store },
-          { do: voters > 2 && luck(rng, 700_000) ? 'demote' : 'join', store: other },
+          { do: voters > 2 && chance(rng, 700_000) ? 'demote' : 'join', store: other },
         ],
       });
     }
     default: {
       const is = role(store);
-      const kinds: WantedChange['do'][] =
+      const kinds: RequestedChange['do'][] =
         is === undefined
           ? ['add-learner', 'add-learner', 'add-peer']
           : is === 'Learner'

@@ -7,7 +7,7 @@ import type { JournalRecord } from '../../sim/record.ts';
 import type { Recording } from '../../sim/recording.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { runStorm } from './kinds.ts';
-import { Storm, type Breach } from '../run/storm-run.ts';
+import { Storm, type StormViolation } from '../run/storm-run.ts';
 import { sampled } from '../../testing/harness/whole-matrix.ts';
 
 // The default tries a sample of the points. LOOM_POINTS=1 tries every point, and LOOM_SEEDS sets the number of seeds.
@@ -21,7 +21,7 @@ interface PersistPoint {
 }
 
 /** Issues the commands in this time range. Some may be refused because of the crash. */
-async function give(storm: Storm, { commands }: Recording, from: number, to: number) {
+async function issue(storm: Storm, { commands }: Recording, from: number, to: number) {
   const { conductor } = storm;
   for (const { at, command } of commands) {
     if (at < from || at >= to) continue;
@@ -43,7 +43,7 @@ async function persistPoints(recording: Recording): Promise<PersistPoint[]> {
     }
   };
   const storm = await Storm.start(recording.seed, recording.cluster, watch);
-  await give(storm, recording, 0, Number.MAX_SAFE_INTEGER);
+  await issue(storm, recording, 0, Number.MAX_SAFE_INTEGER);
   return [...points.values()].filter(({ node }) => node.startsWith('s'));
 }
 
@@ -51,15 +51,15 @@ async function persistPoints(recording: Recording): Promise<PersistPoint[]> {
 async function crashAt(
   recording: Recording,
   { node, at }: PersistPoint,
-): Promise<(Breach | null)[]> {
+): Promise<(StormViolation | null)[]> {
   const storm = await Storm.start(recording.seed, recording.cluster);
   const { conductor } = storm;
-  await give(storm, recording, 0, at + 1);
+  await issue(storm, recording, 0, at + 1);
   if (at > conductor.now) await conductor.advance(at);
   await conductor.give({ type: 'kill', node });
   await conductor.advance(at + 200_000);
   await conductor.give({ type: 'restart', node });
-  await give(storm, recording, at + 1, Number.MAX_SAFE_INTEGER);
+  await issue(storm, recording, at + 1, Number.MAX_SAFE_INTEGER);
   return [await storm.calm(), await storm.level(), ...storm.verdict()];
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { breachOf, runStorm } from './kinds.ts';
+import { firstViolationOf, runStorm } from './kinds.ts';
 import { PROFILES } from './profiles.ts';
 
 describe('a few storms; the many are for `npm run storm`', () => {
@@ -38,7 +38,7 @@ test.each([
 ] as const)('$rule draws an objection of $judge', async ({ rule, judge, seed, ...storm }) => {
   for (let tried = seed; tried < seed + 10; tried++) {
     const plan = { ...storm, seed: tried, clients: 3, seconds: 60, broken: [rule] };
-    if ((await breachOf(plan))?.startsWith(judge) === true) return;
+    if ((await firstViolationOf(plan))?.startsWith(judge) === true) return;
   }
   expect.fail(`no objection from seed ${seed} on`);
 });

@@ -2,7 +2,7 @@
 // injects each kind of fault.
 
 import type { SettingChanges } from '../../tikv/config.ts';
-import type { Habits } from './bank-counter.ts';
+import type { BankClientOptions } from './bank-client.ts';
 import { QUIET_PD } from '../run/quiet-pd.ts';
 
 export type FaultKind =
@@ -22,7 +22,7 @@ export type FaultKind =
   | 'admin'
   | 'timer';
 
-interface Aim {
+interface ProfileConfig {
   /** The percentage of actions that are faults. */
   readonly faults: number;
   /** How often each kind of fault is drawn. */
@@ -31,7 +31,7 @@ interface Aim {
   /** The keys that the clients contend for, one per letter. */
   readonly keys?: string;
   /** The bank workload's options, if the keys are accounts. */
-  readonly habits?: Habits;
+  readonly habits?: BankClientOptions;
 }
 
 /** A follower that lags a few entries gets a snapshot. */
@@ -65,7 +65,7 @@ const LETTERS = 'abcdefghijklmnopqrst';
 /** Weights for the faults that exercise membership, leadership, logs and leases. Clock drift stays within what leases allow. */
 const RAFT = { campaign: 1, drift: 1, admin: 14, timer: 1 };
 
-const AIMS = {
+const PROFILE_CONFIGS = {
   mixed: {
     faults: 30,
     kinds: {
@@ -199,20 +199,21 @@ const AIMS = {
     keys: 'abcdefgh',
     habits: { collects: 2, adds: 20, looksBack: 3, thinks: 3, shops: 0, replicas: 3, byHand: true },
   },
-} satisfies Record<string, Aim>;
+} satisfies Record<string, ProfileConfig>;
 
-export type Profile = keyof typeof AIMS;
+export type StormProfile = keyof typeof PROFILE_CONFIGS;
 
-export const aimOf = (profile: Profile): Aim => AIMS[profile];
+export const profileConfigOf = (profile: StormProfile): ProfileConfig => PROFILE_CONFIGS[profile];
 
 /** The profiles in which transactions move money. */
-export const BANKS = ['bank', 'late', 'garbage', 'held'] as const;
+export const BANK_PROFILES = ['bank', 'late', 'garbage', 'held'] as const;
 
-export const isBank = (profile: Profile): boolean => BANKS.some((bank) => bank === profile);
+export const isBank = (profile: StormProfile): boolean =>
+  BANK_PROFILES.some((bank) => bank === profile);
 
 /** The profiles that cause no violation on a correct engine and need no workload of their own. */
-export const PROFILES = (Object.keys(AIMS) as Profile[]).filter(
-  (profile) => !['liars', 'splits', ...BANKS].includes(profile),
+export const PROFILES = (Object.keys(PROFILE_CONFIGS) as StormProfile[]).filter(
+  (profile) => !['liars', 'splits', ...BANK_PROFILES].includes(profile),
 );
 
 /** The cluster sizes that consecutive seeds cycle through. */

@@ -3,11 +3,11 @@
 // again, and each must still be able to read.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
-import { between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
+import { between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
 import type { Command } from '../../sim/command.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import { PD_NODE, SECOND, type Micros, type NodeId } from '../../tikv/ids.ts';
-import type { Breach, Storm, StormKind } from '../run/storm-run.ts';
+import type { StormViolation, Storm, StormKind } from '../run/storm-run.ts';
 
 const READER = 'c1';
 const COLLECTOR = 'c2';
@@ -44,13 +44,13 @@ export function readerStorm(
 
   /** Some transactions take over their predecessor's timestamp while its report is still due to be withdrawn. */
   async function begin(storm: Storm): Promise<void> {
-    const at = startTs !== null && luck(rng, 600_000) && { at: startTs + 1 };
+    const at = startTs !== null && chance(rng, 600_000) && { at: startTs + 1 };
     const ending: ClientRequest[] = startTs === null ? [] : [{ type: 'rollback', name: null }];
     const begun = await storm.ask(READER, [...ending, { type: 'begin', name: null, ...at }]);
     startTs = begun?.status === 'ok' && begun.result.type === 'begin' ? begun.result.startTs : null;
   }
 
-  async function collect(storm: Storm): Promise<Breach[]> {
+  async function collect(storm: Storm): Promise<StormViolation[]> {
     const collected = await storm.ask(COLLECTOR, [{ type: 'gc', safePoint: null }]);
     // Read a new key each time, because a transaction serves repeated reads from its cache.
     const read = await storm.ask(READER, [{ type: 'get', key: `key${++reads}` }]);
@@ -65,9 +65,9 @@ export function readerStorm(
     async act(storm) {
       const { conductor, world } = storm;
       const pass = (micros: Micros) => conductor.advance(conductor.now + micros);
-      if (startTs === null || luck(rng, 600_000)) await begin(storm);
+      if (startTs === null || chance(rng, 600_000)) await begin(storm);
       await pass(between(rng, 100_000, 6 * SECOND));
-      if (luck(rng, 500_000)) {
+      if (chance(rng, 500_000)) {
         const [fault, grace] = outageOf(rng, world.pd.group.leader ?? PD_NODE);
         await conductor.give(fault);
         if (fault.type !== 'skew') await pass(between(rng, 1, 40) * SECOND);

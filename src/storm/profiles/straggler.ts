@@ -2,8 +2,8 @@
 // majority of those voters is only a minority of the current ones, the network is partitioned along that line and the
 // store is made to campaign.
 
-import { between, luck, pick, type Rng } from '../../base/rng.ts';
-import { leaderOf, storesOf } from '../../projections/topics/cluster/questions.ts';
+import { between, chance, pick, type Rng } from '../../base/rng.ts';
+import { leaderOf, storesOf } from '../../projections/topics/cluster/selectors.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
 import { storeNode, type NodeId } from '../../tikv/ids.ts';
@@ -17,7 +17,7 @@ export function straggle(rng: Rng, world: World): Command {
     return { type: 'disk', node: pick(rng, stores), fault: { type: 'slow', by } };
   }
   if (Object.values(world.links).some(({ cut }) => cut)) {
-    if (luck(rng, 60_000)) return { type: 'heal', node: null };
+    if (chance(rng, 60_000)) return { type: 'heal', node: null };
     if (world.replicas[slow]?.[1]?.role === 'follower')
       return { type: 'campaign', node: slow, region: 1 };
     // Make the candidate wait as long as possible for its votes.

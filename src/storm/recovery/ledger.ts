@@ -8,7 +8,7 @@ import type { NodeId } from '../../tikv/ids.ts';
 import type { DescribedEntry, EntryContent } from '../../tikv/raftstore/event.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import { regionHolds, type Region } from '../../tikv/raftstore/region.ts';
-import { tracesIn, type Trace } from './store-data.ts';
+import { tracesIn, type MvccTrace } from './store-data.ts';
 
 export type RawWrite = readonly [key: Bytes, value: Bytes | null];
 
@@ -42,13 +42,13 @@ export interface LedgerTxn {
   /** Whether another client has found the transaction committed. */
   isSeenCommitted: boolean;
   /** The transaction's locks and records, each with the position at which a replica first applied it. */
-  readonly traces: (Trace & { readonly applied: number })[];
+  readonly traces: (MvccTrace & { readonly applied: number })[];
   /** When a replica first removed its lock from a key. */
   readonly unlocked: Map<Bytes, number>;
 }
 
 /** A key range that a recovery restored. */
-export interface Restart {
+export interface RestoredRange {
   readonly region: Region;
   /** Null for an empty Region. */
   readonly from: NodeId | null;
@@ -61,7 +61,7 @@ export class RecoveryLedger {
   /** The numbers of the records that end operations. */
   readonly endings: number[] = [];
   readonly txns = new Map<number, LedgerTxn>();
-  readonly restarts: Restart[] = [];
+  readonly restarts: RestoredRange[] = [];
   /** The records that garbage collection has removed from some store, as `key commitTs`. */
   readonly collected = new Set<string>();
   /** Entries with raw writes. `writes` is emptied when the first replica applies them. */
@@ -175,18 +175,18 @@ export class RecoveryLedger {
     }
   }
 
-  #noteTrace(trace: Trace, store: NodeId, applied: number): void {
+  #noteTrace(trace: MvccTrace, store: NodeId, applied: number): void {
     const txn = this.txns.get(trace.startTs);
     if (txn === undefined) return;
     if (trace.commitTs === 0) this.#holders.set(`${store} ${trace.key}`, txn);
-    const isSame = ({ key, kind, forUpdateTs }: Trace): boolean =>
+    const isSame = ({ key, kind, forUpdateTs }: MvccTrace): boolean =>
       key === trace.key && kind === trace.kind && forUpdateTs === trace.forUpdateTs;
     if (!txn.traces.some(isSame)) txn.traces.push({ ...trace, applied });
   }
 
-  #change(startTs: number, news: Partial<LedgerTxn>): void {
+  #change(startTs: number, changes: Partial<LedgerTxn>): void {
     const txn = this.txns.get(startTs);
-    if (txn !== undefined) Object.assign(txn, news);
+    if (txn !== undefined) Object.assign(txn, changes);
   }
 }
 

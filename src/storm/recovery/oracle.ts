@@ -12,11 +12,11 @@ import type { NodeId } from '../../tikv/ids.ts';
 import { boundOf, type KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { regionHolds, type Region } from '../../tikv/raftstore/region.ts';
 import type { AppliedWrite, LedgerTxn, RawWrite, RecoveryLedger } from './ledger.ts';
-import { rawPairsOn, tracesInLogs, tracesOn, type Trace } from './store-data.ts';
-import type { Breach } from '../run/storm-run.ts';
+import { rawPairsOn, tracesInLogs, tracesOn, type MvccTrace } from './store-data.ts';
+import type { StormViolation } from '../run/storm-run.ts';
 
 /** A forecast, and the moment at which it was made. */
-export interface Promised {
+export interface ForecastSnapshot {
   readonly forecast: RecoveryForecast;
   /** The journal's length when the forecast was made. */
   readonly place: number;
@@ -25,16 +25,16 @@ export interface Promised {
 }
 
 /** The cluster's data once it has settled and every prewritten lock is resolved. */
-export interface Remains {
+export interface FinalDiskState {
   readonly raw: ReadonlyMap<Bytes, Bytes>;
-  readonly traces: readonly Trace[];
+  readonly traces: readonly MvccTrace[];
 }
 
 /** Reads each Region from the disk of its leader. */
-export function remainsOn(
+export function finalStateOn(
   disks: ReadonlyMap<NodeId, DiskImage>,
   leaders: readonly { readonly store: NodeId; readonly region: Region }[],
-): Remains {
+): FinalDiskState {
   const led = [...disks].flatMap(([node, disk]) => {
     const regions = leaders.filter(({ store }) => store === node).map(({ region }) => region);
     return regions.length === 0 ? [] : [{ disk, regions }];
@@ -45,22 +45,25 @@ export function remainsOn(
   };
 }
 
-export interface Trial {
+export interface RecoveryEvidence {
   readonly ledger: RecoveryLedger;
-  readonly promised: Promised;
-  readonly remains: Remains;
+  readonly promised: ForecastSnapshot;
+  readonly remains: FinalDiskState;
 }
 
-export const forecastProblems = (trial: Trial): Breach[] =>
+export const forecastProblems = (evidence: RecoveryEvidence): StormViolation[] =>
   [
-    ...rangeProblems(trial),
-    ...[...rawKeysOf(trial)].flatMap((key) => rawProblem(trial, key) ?? []),
-    ...txnProblems(trial),
+    ...rangeProblems(evidence),
+    ...[...rawKeysOf(evidence)].flatMap((key) => rawProblem(evidence, key) ?? []),
+    ...txnProblems(evidence),
   ].map((text) => `recovery:forecast: ${text}`);
 
 // ---- Regions -------------------------------------------------------------------------------------------------
 
-function rangeProblems({ ledger: { restarts }, promised: { forecast } }: Trial): string[] {
+function rangeProblems({
+  ledger: { restarts },
+  promised: { forecast },
+}: RecoveryEvidence): string[] {
   const problems = new Set<string>();
   const bounds = [...restarts, ...forecast.regions].flatMap(({ region }) => [
     region.startKey,
@@ -90,31 +93,34 @@ const restartOf = ({ restarts }: RecoveryLedger, space: KeySpace, key: Bytes) =>
 
 // ---- raw keys ------------------------------------------------------------------------------------------------
 
-function rawKeysOf({ ledger, promised, remains }: Trial): Set<Bytes> {
+function rawKeysOf({ ledger, promised, remains: finalState }: RecoveryEvidence): Set<Bytes> {
   const named = promised.forecast.regions.flatMap(({ lost, unconfirmed, reverts, appearing }) => [
     ...lost.filter(({ space }) => space === 'raw').map(({ key }) => key),
     ...[...unconfirmed, ...reverts, ...appearing].map(([key]) => key),
   ]);
-  return new Set([...ledger.applied.keys(), ...remains.raw.keys(), ...named]);
+  return new Set([...ledger.applied.keys(), ...finalState.raw.keys(), ...named]);
 }
 
 const text = (values: readonly (Bytes | null)[]): string => JSON.stringify(values);
 
-function rawProblem({ ledger, promised, remains }: Trial, key: Bytes): string | null {
+function rawProblem(
+  { ledger, promised, remains: finalState }: RecoveryEvidence,
+  key: Bytes,
+): string | null {
   const { forecast, place } = promised;
   const valuesIn = (writes: readonly RawWrite[]) =>
     writes.filter(([each]) => each === key).map(([, value]) => value);
   const all = ledger.applied.get(key) ?? [];
   const before = all.filter(({ applied }) => applied < place);
   const after = all.filter(({ applied }) => applied >= place);
-  const now = remains.raw.get(key) ?? null;
+  const now = finalState.raw.get(key) ?? null;
   const appearing = valuesIn(forecast.regions.flatMap((region) => region.appearing));
   // In a Region that keeps its majority, an in-flight write has nothing to do with the recovery.
-  const isConcerned = [...ledger.restarts, ...forecast.regions].some(({ region }) =>
+  const isAffected = [...ledger.restarts, ...forecast.regions].some(({ region }) =>
     regionHolds(region, boundOf('raw', key)),
   );
   const appeared = after
-    .filter(({ logged }) => logged < place && isConcerned)
+    .filter(({ logged }) => logged < place && isAffected)
     .map(({ value }) => value);
   if (text(appeared) !== text(appearing))
     return `${key} got ${text(appeared)} from a survivor's log, and the forecast named ${text(appearing)}`;
@@ -131,7 +137,7 @@ function rawProblem({ ledger, promised, remains }: Trial, key: Bytes): string | 
         applied < write.ended &&
         write.ended < place,
     );
-  const foretold = {
+  const predicted = {
     lost: forecast.regions
       .flatMap(({ lost }) => lost)
       .filter((write) => write.space === 'raw' && write.key === key)
@@ -140,22 +146,24 @@ function rawProblem({ ledger, promised, remains }: Trial, key: Bytes): string | 
     reverts: valuesIn(forecast.regions.flatMap((region) => region.reverts)),
   };
   // A forecast remembers only the last operations. It may leave out an older write if it says that there are more.
-  const isOwed = ({ value, logged }: AppliedWrite): boolean =>
-    [...foretold.lost, ...foretold.unconfirmed].includes(value) ||
+  const mustBeListed = ({ value, logged }: AppliedWrite): boolean =>
+    [...predicted.lost, ...predicted.unconfirmed].includes(value) ||
     !forecast.regions.some(
       ({ region, hasMore }) => hasMore && regionHolds(region, boundOf('raw', key)),
     ) ||
     ledger.endings.filter((n) => logged < n && n < place).length < ENDED_KEPT;
   const costOf = (gone: readonly AppliedWrite[]) => ({
-    lost: gone.filter((write) => isOwed(write) && isConfirmed(write)).map(({ value }) => value),
+    lost: gone
+      .filter((write) => mustBeListed(write) && isConfirmed(write))
+      .map(({ value }) => value),
     unconfirmed: gone
-      .filter((write) => isOwed(write) && !isConfirmed(write))
+      .filter((write) => mustBeListed(write) && !isConfirmed(write))
       .map(({ value }) => value),
     reverts: gone.length === 0 ? [] : [now],
   });
   const wordsOf = ({ lost, unconfirmed, reverts }: ReturnType<typeof costOf>): string =>
     `lost ${text(lost.map(String).toSorted())}, unconfirmed ${text(unconfirmed)}, back to ${text(reverts)}`;
-  const named = wordsOf(foretold);
+  const named = wordsOf(predicted);
   // Values are unique, but a key without one may have gone back to any of its deletes, or to before its first write.
   const found = [null, ...before.map(({ value }) => value)].flatMap((value, kept) =>
     value === now ? [wordsOf(costOf(before.slice(kept)))] : [],
@@ -170,10 +178,10 @@ function rawProblem({ ledger, promised, remains }: Trial, key: Bytes): string | 
 function effectOf(
   { startTs, written, traces }: LedgerTxn,
   { collected }: RecoveryLedger,
-  remains: Remains,
+  finalState: FinalDiskState,
 ): { readonly stays: Bytes[]; readonly missing: Bytes[] } {
   const commitsOn = (key: Bytes) =>
-    remains.traces.filter((trace) => trace.key === key && trace.kind === 'commit');
+    finalState.traces.filter((trace) => trace.key === key && trace.kind === 'commit');
   const stays = [...written].filter((key) => commitsOn(key).some((c) => c.startTs === startTs));
   // A version that was garbage collected under a newer one is correctly absent.
   const isCollected = (key: Bytes): boolean =>
@@ -189,42 +197,46 @@ function effectOf(
 }
 
 /** Whether part of the transaction is missing, although a client or replica saw it as committed. */
-export function isDamaged(txn: LedgerTxn, ledger: RecoveryLedger, remains: Remains): boolean {
+export function isDamaged(
+  txn: LedgerTxn,
+  ledger: RecoveryLedger,
+  finalState: FinalDiskState,
+): boolean {
   const wasCommitted =
     txn.isConfirmed || txn.isSeenCommitted || txn.traces.some(({ kind }) => kind === 'commit');
-  return wasCommitted && effectOf(txn, ledger, remains).missing.length > 0;
+  return wasCommitted && effectOf(txn, ledger, finalState).missing.length > 0;
 }
 
 /** What the surviving stores held when the forecast was made. */
-interface Held {
-  readonly applied: ReadonlyMap<NodeId, readonly Trace[]>;
+interface SurvivorTraces {
+  readonly applied: ReadonlyMap<NodeId, readonly MvccTrace[]>;
   /** Everything that any survivor had, applied or in a log. */
-  readonly anywhere: readonly Trace[];
+  readonly anywhere: readonly MvccTrace[];
 }
 
-const has = (traces: readonly Trace[], wanted: Omit<Trace, 'commitTs'>): boolean =>
+const has = (traces: readonly MvccTrace[], wanted: Omit<MvccTrace, 'commitTs'>): boolean =>
   traces.some(
     ({ key, startTs, kind }) =>
       key === wanted.key && startTs === wanted.startTs && kind === wanted.kind,
   );
 
-function txnProblems(trial: Trial): string[] {
-  const { ledger, promised, remains } = trial;
+function txnProblems(evidence: RecoveryEvidence): string[] {
+  const { ledger, promised, remains: finalState } = evidence;
   const { forecast, disks } = promised;
   const applied = new Map([...disks].map(([node, disk]) => [node, tracesOn(disk)]));
   const anywhere = [...applied.values(), ...[...disks.values()].map(tracesInLogs)].flat();
   const held = { applied, anywhere };
   return [...ledger.txns.values()].flatMap((txn) => {
     const named = forecast.transactions.find(({ startTs }) => startTs === txn.startTs);
-    const { stays, missing } = effectOf(txn, ledger, remains);
+    const { stays, missing } = effectOf(txn, ledger, finalState);
     const problem =
       listsProblem(promised, txn, named) ??
-      lockProblem(trial, held, txn, named) ??
+      lockProblem(evidence, held, txn, named) ??
       (named === undefined
-        ? isDamaged(txn, ledger, remains) && 'is not named'
+        ? isDamaged(txn, ledger, finalState) && 'is not named'
         : (named.kept.some((key) => missing.includes(key)) && 'lacks a key that was to stay') ||
           (named.lost.some((key) => stays.includes(key)) && 'has a key that was to be lost') ||
-          doubtProblem(trial, held, txn, named));
+          undecidedProblem(evidence, held, txn, named));
     if (problem === false || problem === null) return [];
     const said = named === undefined ? '' : `; the forecast was ${JSON.stringify(named)}`;
     return `transaction ${txn.name} ${problem}: it is on ${text(stays)}, and not on ${text(missing)}${said}`;
@@ -233,14 +245,14 @@ function txnProblems(trial: Trial): string[] {
 
 /** The lists of lost writes and of torn transactions must say the same as the transaction's own entry. */
 function listsProblem(
-  { forecast, place }: Promised,
+  { forecast, place }: ForecastSnapshot,
   txn: LedgerTxn,
   named: TxnForecast | undefined,
 ): string | null {
   const { kept = [], lost = [], undecided = [] } = named ?? {};
   const whileOpen = txn.prewriting < place ? 'committing' : 'open';
-  const standing = txn.ended >= place ? whileOpen : txn.isConfirmed ? 'confirmed' : 'unconfirmed';
-  if (named !== undefined && named.standing !== standing) return `was ${standing}`;
+  const status = txn.ended >= place ? whileOpen : txn.isConfirmed ? 'confirmed' : 'unconfirmed';
+  if (named !== undefined && named.standing !== status) return `was ${status}`;
   const covered = text([...kept, ...lost, ...undecided].toSorted());
   if (named !== undefined && txn.prewriting < place)
     if (covered !== text([...txn.written].toSorted())) return 'has keys without a forecast';
@@ -249,7 +261,7 @@ function listsProblem(
   const listed = [...forecast.regions.flatMap((region) => region.lost), ...forecast.lostElsewhere]
     .filter(isOwn)
     .map(({ key }) => key);
-  if (text(listed.toSorted()) !== text(standing === 'confirmed' ? lost.toSorted() : []))
+  if (text(listed.toSorted()) !== text(status === 'confirmed' ? lost.toSorted() : []))
     return `has ${text(listed)} among the lost writes`;
   const isListedTorn = forecast.torn.some(({ name }) => name === txn.name);
   return isListedTorn === (kept.length > 0 && lost.length > 0) ? null : 'is wrong in `torn`';
@@ -257,8 +269,8 @@ function listsProblem(
 
 /** A lock that the forecast lists must be gone. An open transaction's pessimistic lock that no survivor has must be listed. */
 function lockProblem(
-  { ledger, promised: { place } }: Trial,
-  held: Held,
+  { ledger, promised: { place } }: RecoveryEvidence,
+  held: SurvivorTraces,
   txn: LedgerTxn,
   named: TxnForecast | undefined,
 ): string | null {
@@ -269,7 +281,7 @@ function lockProblem(
     // If the key was unlocked and locked again, the survivor's lock may be the first one, which its log goes on to release.
     const isSecond = (txn.unlocked.get(key) ?? Infinity) < lock.applied;
     return has(
-      appliedWhereItWentOn(ledger, held, key).filter(
+      appliedOnSurvivor(ledger, held, key).filter(
         ({ forUpdateTs }) => !isSecond || forUpdateTs === lock.forUpdateTs,
       ),
       lock,
@@ -289,21 +301,25 @@ function lockProblem(
 }
 
 /** Returns what the store that a key was recovered from had applied, or what any survivor had if it needed no recovery. */
-function appliedWhereItWentOn(ledger: RecoveryLedger, held: Held, key: Bytes): readonly Trace[] {
+function appliedOnSurvivor(
+  ledger: RecoveryLedger,
+  held: SurvivorTraces,
+  key: Bytes,
+): readonly MvccTrace[] {
   const restart = restartOf(ledger, 'txn', key);
   if (restart === undefined) return [...held.applied.values()].flat();
   return held.applied.get(restart.from ?? '') ?? [];
 }
 
 /** The forecast may leave a key open only if the transaction lost something, and the disks do not decide the key. */
-function doubtProblem(
-  { ledger, promised: { place } }: Trial,
-  held: Held,
+function undecidedProblem(
+  { ledger, promised: { place } }: RecoveryEvidence,
+  held: SurvivorTraces,
   { startTs, primary, traces, ended, isSeenCommitted }: LedgerTxn,
   { undecided }: TxnForecast,
 ): string | null {
-  const isApplied = (wanted: Omit<Trace, 'commitTs'>): boolean =>
-    has(appliedWhereItWentOn(ledger, held, wanted.key), wanted);
+  const isApplied = (wanted: Omit<MvccTrace, 'commitTs'>): boolean =>
+    has(appliedOnSurvivor(ledger, held, wanted.key), wanted);
   const before = traces.filter(({ applied }) => applied < place);
   const newest = [...new Map(before.map((trace) => [trace.key, trace])).values()];
   if (undecided.length > 0 && newest.every(isApplied)) return 'lost nothing, and was left open';

@@ -12,7 +12,7 @@ import { decodeRawKey, decodeRawValue } from '../../tikv/raftstore/raw-codec.ts'
 import { regionHolds, type Region } from '../../tikv/raftstore/region.ts';
 
 /** A lock or a record that a transaction left on a key. */
-export interface Trace {
+export interface MvccTrace {
   readonly key: Bytes;
   readonly startTs: number;
   readonly kind: 'pessimistic' | 'prewrite' | 'rollback' | 'commit';
@@ -25,7 +25,7 @@ export interface Trace {
 }
 
 /** A commit record can also hold the rollback of the transaction that began at its commit_ts. */
-export function tracesIn(event: MvccEvent): Trace[] {
+export function tracesIn(event: MvccEvent): MvccTrace[] {
   if (event.type !== 'mvcc/lock-written' && event.type !== 'mvcc/write-written') return [];
   const { key } = event;
   const startTs = Number(event.startTs);
@@ -37,7 +37,7 @@ export function tracesIn(event: MvccEvent): Trace[] {
   }
   const kind = event.writeType === 'Rollback' ? 'rollback' : 'commit';
   const commitTs = Number(event.commitTs);
-  const traces: Trace[] = [{ key, startTs, kind, commitTs }];
+  const traces: MvccTrace[] = [{ key, startTs, kind, commitTs }];
   if (event.overlappedRollback) traces.push({ key, startTs: commitTs, kind: 'rollback', commitTs });
   return traces;
 }
@@ -47,13 +47,13 @@ export const replicasOn = (disk: DiskImage): Region[] =>
   regionStatesOn(disk).flatMap(({ state, region }) => (state === 'Tombstone' ? [] : [region]));
 
 /** The locks and records that the disk has applied in these Regions. */
-export const tracesOn = (disk: DiskImage, regions = replicasOn(disk)): Trace[] =>
+export const tracesOn = (disk: DiskImage, regions = replicasOn(disk)): MvccTrace[] =>
   eventsOfDisk(disk)
     .flatMap(tracesIn)
     .filter(({ key }) => regions.some((region) => regionHolds(region, boundOf('txn', key))));
 
 /** The locks and records in the disk's logs, whether it has applied them or not. */
-export const tracesInLogs = (disk: DiskImage): Trace[] =>
+export const tracesInLogs = (disk: DiskImage): MvccTrace[] =>
   (disk.raft_log ?? [])
     .map(([, row]) => row as unknown as Entry)
     .filter(({ data, entryType }) => data !== '' && entryType === 'EntryNormal')

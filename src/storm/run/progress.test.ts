@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { leaderOf } from '../../projections/topics/cluster/questions.ts';
+import { leaderOf } from '../../projections/topics/cluster/selectors.ts';
 import { unfinished } from './progress.ts';
 import { Storm } from './storm-run.ts';
 

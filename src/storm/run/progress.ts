@@ -3,7 +3,7 @@
 // tombstones. Each check returns one message per stuck item.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
-import { leaderOf, openOperations } from '../../projections/topics/cluster/questions.ts';
+import { leaderOf, openOperations } from '../../projections/topics/cluster/selectors.ts';
 import type { OperatorState } from '../../projections/state/pd.ts';
 import type { World } from '../../projections/state/world.ts';
 import { storeNode, type Micros, type NodeId, type StoreId } from '../../tikv/ids.ts';
@@ -85,11 +85,11 @@ export function undoneRepairs(world: World): string[] {
 }
 
 /** Operators that have made no progress since the faults ended. A timeout would remove them, but far too late. */
-export const stalledOperators = (world: World, calmSince: Micros): string[] =>
+export const stalledOperators = (world: World, faultsEndedAt: Micros): string[] =>
   Object.values(world.pd.operators)
     .filter(
       ({ createdAt, stepsAt }) =>
-        world.at - Math.max(calmSince, createdAt, ...stepsAt) > STEP_WITHIN,
+        world.at - Math.max(faultsEndedAt, createdAt, ...stepsAt) > STEP_WITHIN,
     )
     .map(
       (each) =>

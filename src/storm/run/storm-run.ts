@@ -1,9 +1,9 @@
 // Runs one storm: injects random faults into a cluster, lets it recover, checks the result, and replays the recording.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
-import { startInMemory } from '../../lab/in-memory.ts';
-import type { Lab } from '../../lab/lab.ts';
-import { leaderOf, replicasOf } from '../../projections/topics/cluster/questions.ts';
+import { startInMemory } from '../../lab/in-memory/in-memory.ts';
+import type { ClusterLab } from '../../lab/lab.ts';
+import { leaderOf, replicasOf } from '../../projections/topics/cluster/selectors.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import type { Conductor } from '../../sim/conductor.ts';
@@ -21,11 +21,11 @@ import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 import { isTombstone, operationsLeft } from './progress.ts';
 import { replayProblem } from './replays.ts';
-import { shortcutProblem } from './shortcuts.ts';
+import { fastPathProblem } from './fast-paths.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 
 /** A sentence that describes a violated guarantee. */
-export type Breach = string;
+export type StormViolation = string;
 
 /**
  * The causes of two violations that real TiKV has too. A late MsgTimeoutNow can elect a leader while the old one still
@@ -60,11 +60,11 @@ export interface StormKind {
   /** Ends any work that would never finish by itself. It is called repeatedly while the cluster recovers. */
   readonly finish?: (storm: Storm) => Promise<void>;
   /** Runs the final checks that are specific to this kind of storm, after the faults have ended. */
-  afterwards(storm: Storm): Promise<readonly Breach[]>;
+  afterwards(storm: Storm): Promise<readonly StormViolation[]>;
 }
 
 export interface StormResult {
-  readonly breaches: readonly Breach[];
+  readonly breaches: readonly StormViolation[];
   readonly recording: Recording;
   readonly hash: string;
   readonly counts: StormCounts;
@@ -103,7 +103,7 @@ export class StormCounts {
 }
 
 /** How long the cluster may take to recover after the faults have ended. */
-const CALM = 120_000_000;
+const RECOVERY_LIMIT = 120_000_000;
 /**
  * The fast paths that hash and pack records are checked against the generic code on one in this many batches. Checking
  * every batch would make a storm about a third slower.
@@ -126,7 +126,7 @@ export async function playStorm(seed: number, kind: StormKind): Promise<StormRes
 }
 
 /** Plays a storm until its first violation or its end, and skips the recovery phase and the replay. */
-export async function playToBreach(seed: number, kind: StormKind): Promise<StormResult> {
+export async function playToViolation(seed: number, kind: StormKind): Promise<StormResult> {
   const storm = await Storm.start(seed, kind.cluster, kind.watch);
   while (!kind.isOver(storm) && storm.breaches.length === 0) await kind.act(storm);
   return storm.judged([], true);
@@ -136,7 +136,7 @@ export async function playToBreach(seed: number, kind: StormKind): Promise<Storm
 export class Storm {
   readonly counts = new StormCounts();
   /** The violations that the judges have found, and other signs of a bug in Loom, such as a panic. */
-  readonly breaches: Breach[] = [];
+  readonly breaches: StormViolation[] = [];
   readonly #bench = new InvariantMonitor();
   readonly #operationHistory = new OperationHistory();
   /**
@@ -152,7 +152,7 @@ export class Storm {
   knownCause: (violation: Violation) => KnownCause | null = () => null;
 
   readonly #hosts = memoryHosts();
-  #lab!: Lab;
+  #lab!: ClusterLab;
   #batches = 0;
 
   /** Starts a cluster in memory. `watch` gets each batch of records after the judges have seen it. */
@@ -210,7 +210,7 @@ export class Storm {
       if (cause === null) this.breaches.push(`${judge} at record ${record}: ${text}`);
       else this.counts[cause] += 1;
     }
-    const lost = this.#batches++ % BATCHES_PER_SAMPLE === 0 ? shortcutProblem(records) : null;
+    const lost = this.#batches++ % BATCHES_PER_SAMPLE === 0 ? fastPathProblem(records) : null;
     if (lost !== null) this.breaches.push(lost);
     const { counts } = this;
     for (const record of records) {
@@ -245,7 +245,7 @@ export class Storm {
   }
 
   /** Ends all faults and waits for all operations to finish. Returns what went wrong, or null. */
-  async calm(finish?: () => Promise<void>): Promise<Breach | null> {
+  async calm(finish?: () => Promise<void>): Promise<StormViolation | null> {
     await this.mend();
     const left = await this.settle('', () => operationsLeft(this.world).length === 0, finish);
     return left === null ? null : `${operationsLeft(this.world).join('; ')}${left}`;
@@ -272,16 +272,16 @@ export class Storm {
   /** Advances time until the condition holds. Returns null, or a violation if that takes longer than `RECOVERY_LIMIT`. */
   async settle(
     wrong: string,
-    isSo: () => boolean,
+    condition: () => boolean,
     meanwhile?: () => Promise<void>,
-  ): Promise<Breach | null> {
+  ): Promise<StormViolation | null> {
     const { conductor } = this;
-    const limit = conductor.now + CALM;
+    const limit = conductor.now + RECOVERY_LIMIT;
     for (;;) {
       await meanwhile?.();
-      if (isSo()) return null;
+      if (condition()) return null;
       if (this.isCutOff) return `${wrong} when the storm was cut off`;
-      if (conductor.now >= limit) return `${wrong} after ${CALM / 1_000_000} s of calm`;
+      if (conductor.now >= limit) return `${wrong} after ${RECOVERY_LIMIT / 1_000_000} s of calm`;
       await conductor.advance(conductor.now + 100_000);
     }
   }
@@ -290,8 +290,8 @@ export class Storm {
   async ask(client: NodeId, requests: readonly ClientRequest[]): Promise<ClientOutcome | null> {
     let last: ClientOutcome | null = null;
     for (const request of requests) {
-      const given = await this.conductor.give({ type: 'request', client, request });
-      const op = given.ok ? given.op : null;
+      const result = await this.conductor.give({ type: 'request', client, request });
+      const op = result.ok ? result.op : null;
       const find = () => this.world.clients[client]?.ended.find((each) => each.op === op);
       if ((await this.settle('it stays open', () => find() !== undefined)) !== null) return null;
       last = find()?.outcome ?? null;
@@ -303,25 +303,27 @@ export class Storm {
    * Waits until all replicas have caught up and the Regions cover the key space without gaps or overlaps. Returns what
    * went wrong, or null.
    */
-  async level(): Promise<Breach | null> {
+  async level(): Promise<StormViolation | null> {
     const { world } = this;
     const regions = () => Object.values(world.regions).map(({ region }) => region.id);
-    const isLevel = () => regions().every((region) => isRegionLevel(world, region));
+    const isLevel = () => regions().every((region) => isRegionCaughtUp(world, region));
     const led = () => regions().flatMap((region) => leaderOf(world, region)?.described ?? []);
     return (
       (await this.settle('the replicas are not equal', isLevel)) ??
-      ((await this.settle('', () => tilingOf(led()) === null)) === null ? null : tilingOf(led()))
+      ((await this.settle('', () => tilingProblem(led()) === null)) === null
+        ? null
+        : tilingProblem(led()))
     );
   }
 
   /** The violations so far, including an operation history that is not linearizable. */
-  verdict(): readonly Breach[] {
+  verdict(): readonly StormViolation[] {
     const order = checkLinearizable(this.#operationHistory.entries());
     this.counts.undecided = Number(order.verdict === 'undecided');
     return order.verdict === 'violated' ? [...this.breaches, order.text] : this.breaches;
   }
 
-  async judged(found: readonly (Breach | null)[], isRunOnce = false): Promise<StormResult> {
+  async judged(found: readonly (StormViolation | null)[], isRunOnce = false): Promise<StormResult> {
     const { conductor, counts } = this;
     const verdict = this.verdict();
     const recording = conductor.recording();
@@ -335,7 +337,7 @@ export class Storm {
     const again = isRunOnce ? null : await replayProblem(recording, hash);
     const cutOff = this.isCutOff ? `the storm was cut off at ${this.recordsMax} records` : null;
     const all = [...verdict, ...found, cutOff, again];
-    return { breaches: all.filter((breach) => breach !== null), recording, hash, counts };
+    return { breaches: all.filter((problem) => problem !== null), recording, hash, counts };
   }
 }
 
@@ -352,7 +354,7 @@ export const usualLink = (from: string, to: string) =>
   }) as const;
 
 /** Whether every replica on a running store has applied the leader's whole log. */
-function isRegionLevel(world: World, region: RegionId): boolean {
+function isRegionCaughtUp(world: World, region: RegionId): boolean {
   const leader = leaderOf(world, region);
   if (leader === null) return false;
   return replicasOf(world, region).every(
@@ -364,7 +366,7 @@ function isRegionLevel(world: World, region: RegionId): boolean {
 }
 
 /** Checks that the Regions cover the key space exactly once. Describes the first gap or overlap, or returns null. */
-export function tilingOf(regions: readonly Region[]): Breach | null {
+export function tilingProblem(regions: readonly Region[]): StormViolation | null {
   const sorted = regions.toSorted((a, b) => (a.startKey < b.startKey ? -1 : 1));
   let at: string | null = '';
   for (const { id, startKey, endKey } of sorted) {

@@ -6,7 +6,7 @@ import { withoutKeys } from '../../sim/rebase.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 
-export const endOf = ({ end }: Recording): Micros => end?.at ?? 0;
+export const recordingEnd = ({ end }: Recording): Micros => end?.at ?? 0;
 
 export const endingAt = (recording: Recording, at: Micros): Recording => ({
   ...recording,
@@ -23,7 +23,9 @@ export const without = (
 
 /** The time of the command at `index`. An index before the first gives the start time, and one past the last the end. */
 export const timeOf = (recording: Recording, index: number): Micros =>
-  index < 0 ? (recording.cluster.begins ?? 0) : (recording.commands[index]?.at ?? endOf(recording));
+  index < 0
+    ? (recording.cluster.begins ?? 0)
+    : (recording.commands[index]?.at ?? recordingEnd(recording));
 
 /** Moves each command, and the end, to the time that `move` returns, preserving their order. */
 export function retimed(
@@ -37,12 +39,12 @@ export function retimed(
       ? timed
       : { at: last, after: null, command: withoutKeys(timed.command) };
   });
-  const end = Math.max(last, move(endOf(recording), commands.length));
+  const end = Math.max(last, move(recordingEnd(recording), commands.length));
   return endingAt({ ...recording, commands }, end);
 }
 
 /** Moves the command at `from`, and everything after it, earlier by `by`. */
-export const hastened = (recording: Recording, from: number, by: Micros): Recording =>
+export const shiftedEarlier = (recording: Recording, from: number, by: Micros): Recording =>
   retimed(recording, (at, index) => (index < from ? at : at - by));
 
 export const replaced = (recording: Recording, index: number, command: Command): Recording => ({
@@ -72,7 +74,7 @@ export function groupsOf(command: Command): string[] {
 }
 
 /** Simpler commands that may have the same effect. None of them simplifies back to this one. */
-export function plainer(command: Command): Command[] {
+export function simplerCommands(command: Command): Command[] {
   if (command.type === 'link') {
     const shares = ['lossPerMillion', 'duplicatePerMillion', 'reorderPerMillion'] as const;
     const round = Math.round(command.latency / 100_000) * 100_000;
@@ -141,10 +143,10 @@ export function smallerClusters(recording: Recording): Recording[] {
       const gone = Array.from({ length: stores - count }, (_, i) => `s${count + i + 1}`);
       found.push(on({ ...cluster, stores: count }, (command) => gone.reduce(withoutNode, command)));
     }
-    for (let heir = 1; heir < clients; heir++)
+    for (let successor = 1; successor < clients; successor++)
       found.push(
         on({ ...cluster, clients: clients - 1 }, (command) =>
-          handedOver(command, `c${clients}`, `c${heir}`),
+          handedOver(command, `c${clients}`, `c${successor}`),
         ),
       );
   }
@@ -154,10 +156,10 @@ export function smallerClusters(recording: Recording): Recording[] {
     const others = entries.filter((other) => other !== entry);
     found.push(on({ ...cluster, settings: Object.fromEntries(others) }));
   }
-  const { broken: _broken, ...sound } = cluster;
+  const { broken: _broken, ...withoutBroken } = cluster;
   for (const rule of broken) {
     const others = broken.filter((other) => other !== rule);
-    found.push(on(others.length === 0 ? sound : { ...sound, broken: others }));
+    found.push(on(others.length === 0 ? withoutBroken : { ...withoutBroken, broken: others }));
   }
   const { accounts, ...unwatched } = cluster;
   return accounts === undefined ? found : [...found, on(unwatched)];

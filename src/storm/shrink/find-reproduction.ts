@@ -2,12 +2,12 @@
 // one fails, then shrinks it. If the result is still long, it tries other storms until its budget is used up.
 
 import { firstHarm, type Reproduction } from './harm.ts';
-import { SHORT, shrink } from './shrink.ts';
+import { SHORT_LENGTH, shrink } from './shrink.ts';
 import { profileFor, stormWithout } from '../storm-rules.ts';
-import type { Breach, StormResult } from '../run/storm-run.ts';
-import { endOf } from './edits.ts';
+import type { StormViolation, StormResult } from '../run/storm-run.ts';
+import { recordingEnd } from './edits.ts';
 
-export interface Search {
+export interface ReproductionSearch {
   /** The first seed. */
   readonly from: number;
   /** How many storms may pass before the search gives up. */
@@ -24,10 +24,10 @@ export interface SearchProgress {
   readonly commands: number | null;
 }
 
-export interface Found {
+export interface StormSearchResult {
   readonly storms: number;
   /** The first storm that failed. */
-  readonly first: { readonly seed: number; readonly breach: Breach } | null;
+  readonly first: { readonly seed: number; readonly breach: StormViolation } | null;
   /** Null if no storm failed, or if no invariant check can detect the failure in a recording, such as a lack of progress. */
   readonly reproduction: Reproduction | null;
 }
@@ -36,27 +36,27 @@ export interface Found {
 const BROAD: readonly string[] = ['swarm', 'lost-majority', 'readers'];
 const BROAD_SEEDS = 300;
 /** The total number of records that storms and shrinker runs may produce after the first failure. */
-const WORK = 5_000_000;
+const RECORDS_BUDGET = 5_000_000;
 /** Shrinking takes hundreds of runs, so it pays to look first for a storm that fails early. */
-const WORK_TO_LOOK = 200_000;
-const WORK_TO_SHRINK = 2_500_000;
+const SEARCH_BUDGET = 200_000;
+const SHRINK_BUDGET = 2_500_000;
 
 type Listener = (progress: SearchProgress) => void | 'stop' | Promise<void | 'stop'>;
 
 /** The first storm that fails with the rule off. */
 export async function findFailure(
   rule: string,
-  { from, seeds, seconds }: Search,
+  { from, seeds, seconds }: ReproductionSearch,
   onStorm: (storms: number) => ReturnType<Listener> = () => undefined,
-): Promise<Found & { readonly failed: StormResult | null }> {
+): Promise<StormSearchResult & { readonly failed: StormResult | null }> {
   const tries = BROAD.includes(profileFor(rule)) ? Math.max(seeds, BROAD_SEEDS) : seeds;
   let storms = 0;
   while (storms < tries) {
     const seed = from + storms++;
     const failed = await stormWithout(rule, seed, seconds);
-    const [breach] = failed.breaches;
-    if (breach !== undefined)
-      return { storms, first: { seed, breach }, reproduction: null, failed };
+    const [violation] = failed.breaches;
+    if (violation !== undefined)
+      return { storms, first: { seed, breach: violation }, reproduction: null, failed };
     if ((await onStorm(storms)) === 'stop') break;
   }
   return { storms, first: null, reproduction: null, failed: null };
@@ -68,9 +68,9 @@ const sizeOf = ({ recording }: Pick<Reproduction, 'recording'>): number =>
 /** `onProgress` may yield the thread. Returning `stop` ends the search with the best result so far. */
 export async function findReproduction(
   rule: string,
-  search: Search,
+  search: ReproductionSearch,
   onProgress: Listener = () => undefined,
-): Promise<Found> {
+): Promise<StormSearchResult> {
   const progress = { storms: 0, runs: 0, commands: null as number | null };
   const state = { work: 0, isStopped: false };
   const report = async (): Promise<void | 'stop'> => {
@@ -84,12 +84,12 @@ export async function findReproduction(
   progress.storms = storms;
   if (failed === null) return { storms, first, reproduction: null };
   const failures = [failed];
-  const isSpent = (until = WORK): boolean => state.isStopped || state.work >= until;
+  const isSpent = (until = RECORDS_BUDGET): boolean => state.isStopped || state.work >= until;
   let best: Reproduction | null = null;
-  while (!isSpent() && (best === null || sizeOf(best) > SHORT)) {
-    const until = Math.min(WORK, state.work + WORK_TO_LOOK);
-    while (!isSpent(until) && !failures.some((each) => sizeOf(each) <= 2 * SHORT)) {
-      const ends = failures.map(({ recording }) => endOf(recording) / 1e6);
+  while (!isSpent() && (best === null || sizeOf(best) > SHORT_LENGTH)) {
+    const until = Math.min(RECORDS_BUDGET, state.work + SEARCH_BUDGET);
+    while (!isSpent(until) && !failures.some((each) => sizeOf(each) <= 2 * SHORT_LENGTH)) {
+      const ends = failures.map(({ recording }) => recordingEnd(recording) / 1e6);
       const seed = search.from + progress.storms++;
       const result = await stormWithout(rule, seed, Math.min(search.seconds, ...ends));
       state.work += result.counts.records;
@@ -104,7 +104,7 @@ export async function findReproduction(
       continue;
     }
     const shrunk = await shrink(reproduction, {
-      limit: { records: Math.min(WORK_TO_SHRINK, WORK - state.work) },
+      limit: { records: Math.min(SHRINK_BUDGET, RECORDS_BUDGET - state.work) },
       onProgress(shortest) {
         progress.runs += 1;
         progress.commands = Math.min(progress.commands ?? Infinity, sizeOf(shortest));

@@ -2,8 +2,8 @@
 // appears.
 
 import { isTrue } from '../../base/expression-interpreter.ts';
-import { Lab } from '../../lab/lab.ts';
-import { t, worded } from '../../language/translate.ts';
+import { ClusterLab } from '../../lab/lab.ts';
+import { t, translatePhrase } from '../../language/translate.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import { OperationHistory } from '../../sim/judges/operation-history.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
@@ -14,7 +14,7 @@ import type { Recording } from '../../sim/recording.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { knownCauseOf, type KnownCause } from '../run/storm-run.ts';
 
-export interface Harm {
+export interface ReproducedHarm {
   /** A judge's id such as `inv:R1`, or `history`, `bug` or `condition`. */
   readonly id: string;
   readonly name: string;
@@ -26,20 +26,20 @@ export interface Harm {
 export interface Reproduction {
   readonly recording: Recording;
   readonly hash: string;
-  readonly harm: Harm;
+  readonly harm: ReproducedHarm;
 }
 
 /** Watches one run. */
-interface Watch {
+interface HarmWatcher {
   take(records: readonly JournalRecord[]): void;
   /** Called after every window. An expensive check may be skipped, except at the end. */
-  look(conductor: Conductor, isEnd: boolean): Harm | null;
+  look(conductor: Conductor, isEnd: boolean): ReproducedHarm | null;
 }
 
 /** Creates the watcher for one run of a recording. */
-export type Target = (recording: Recording) => Watch;
+export type HarmDetector = (recording: Recording) => HarmWatcher;
 
-const harmOf = (id: string, name: string, text: string): Harm => ({
+const harmOf = (id: string, name: string, text: string): ReproducedHarm => ({
   id,
   name,
   text,
@@ -47,19 +47,19 @@ const harmOf = (id: string, name: string, text: string): Harm => ({
 });
 
 /** Detects a violated invariant or a node panic. */
-export const violation =
-  (isWanted: (harm: Harm) => boolean): Target =>
+export const violationDetector =
+  (isWanted: (harm: ReproducedHarm) => boolean): HarmDetector =>
   () => {
     const monitor = new InvariantMonitor();
-    let found: Harm | null = null;
-    const offer = (harm: Harm): void => {
+    let found: ReproducedHarm | null = null;
+    const offer = (harm: ReproducedHarm): void => {
       if (found === null && isWanted(harm)) found = harm;
     };
     return {
       take(records) {
         for (const each of monitor.observe(records))
           offer({
-            ...harmOf(each.judge, each.name, worded(each.says)),
+            ...harmOf(each.judge, each.name, translatePhrase(each.says)),
             knownCause: knownCauseOf(each),
           });
         for (const { event } of records)
@@ -80,7 +80,7 @@ export const violation =
   };
 
 /** Detects raw reads and writes whose results are not linearizable. */
-export const notLinearizable: Target = ({ base }) => {
+export const notLinearizable: HarmDetector = ({ base }) => {
   const operationHistory = new OperationHistory();
   let ended = 0;
   let due = 1;
@@ -97,7 +97,7 @@ export const notLinearizable: Target = ({ base }) => {
         fromEmpty: base === undefined,
       });
       return order.verdict === 'violated'
-        ? harmOf('history', 'linearizability', worded(order.says))
+        ? harmOf('history', 'linearizability', translatePhrase(order.says))
         : null;
     },
   };
@@ -107,9 +107,9 @@ const CONDITION_EVERY: Micros = 50_000;
 
 /** Detects when all of these conditions are true. One that cannot be evaluated, such as for a removed store, is false. */
 export const conditions =
-  (expressions: readonly string[]): Target =>
+  (expressions: readonly string[]): HarmDetector =>
   ({ base }) => {
-    const lab = new Lab({ loom: 'shrink', build: '' });
+    const lab = new ClusterLab({ loom: 'shrink', build: '' });
     if (base !== undefined) lab.begin(base);
     const holds = (text: string): boolean => {
       const found = lab.evaluate(text);
@@ -131,17 +131,17 @@ export const conditions =
   };
 
 /** Requires the same invariant and known cause, so that a flaw shared with TiKV cannot replace a different one. */
-export const sameHarm = ({ id, knownCause }: Harm): Target =>
+export const sameHarm = ({ id, knownCause }: ReproducedHarm): HarmDetector =>
   id === 'history'
     ? notLinearizable
-    : violation((harm) => harm.id === id && harm.knownCause === knownCause);
+    : violationDetector((harm) => harm.id === id && harm.knownCause === knownCause);
 
 /** Ends a run early. */
 class Stopped extends Error {
   override readonly name = 'Stopped';
 }
 
-export interface Trial {
+export interface ShrinkAttempt {
   /** Null if the run did not show the harm. */
   readonly reproduction: Reproduction | null;
   /** The number of records that the run produced. */
@@ -151,11 +151,11 @@ export interface Trial {
 /** Issues the recording's commands at their times, until the harm appears or the journal has `recordsMax` records. */
 export async function tryRecording(
   recording: Recording,
-  target: Target,
+  target: HarmDetector,
   recordsMax = Infinity,
-): Promise<Trial> {
+): Promise<ShrinkAttempt> {
   const watch = target(recording);
-  let trial: Trial = { reproduction: null, records: 0 };
+  let trial: ShrinkAttempt = { reproduction: null, records: 0 };
   const isOver = (conductor: Conductor, isEnd: boolean): boolean => {
     const harm = watch.look(conductor, isEnd);
     const { records } = conductor;
@@ -181,8 +181,8 @@ export async function tryRecording(
 
 /** Returns the recording up to its first harm, or null if it has none. A known cause counts only if there is no other harm. */
 export async function firstHarm(recording: Recording): Promise<Reproduction | null> {
-  const unknown = violation(({ knownCause }) => knownCause === null);
-  for (const target of [unknown, violation(() => true), notLinearizable]) {
+  const unknown = violationDetector(({ knownCause }) => knownCause === null);
+  for (const target of [unknown, violationDetector(() => true), notLinearizable]) {
     const { reproduction } = await tryRecording(recording, target);
     if (reproduction !== null) return reproduction;
   }

@@ -2,21 +2,21 @@
 
 import { printCommand } from '../../lab/commands/print-command.ts';
 import { t } from '../../language/translate.ts';
-import { commandMark, commandText } from '../../projections/topics/commands/all.ts';
-import { givenIn } from '../../projections/topics/commands/given.ts';
+import { commandMark, commandText } from '../../projections/topics/commands/command-words.ts';
+import { issuedIn } from '../../projections/topics/commands/issued-command.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { capital, clock, nodeName, series } from '../../projections/state/format.ts';
 import { newWorld, type World } from '../../projections/state/world.ts';
-import { brokenWords } from '../../projections/topics/rules/broken-words.ts';
+import { violationHeading } from '../../projections/topics/rules/violation-words.ts';
 import { brokenName } from '../../projections/topics/rules/mutation-words.ts';
 import { requestWords } from '../../projections/topics/clients/request-words.ts';
-import type { Voice } from '../../projections/topics/wording/voice.ts';
+import type { Perspective } from '../../projections/topics/wording/perspective.ts';
 import type { Command } from '../../sim/command.ts';
 import { rebase } from '../../sim/rebase.ts';
 import type { Recording } from '../../sim/recording.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import type { Harm, Reproduction } from './harm.ts';
-import { endOf } from './edits.ts';
+import type { ReproducedHarm, Reproduction } from './harm.ts';
+import { recordingEnd } from './edits.ts';
 
 export function clusterWords({ seed, cluster }: Recording): string {
   const { stores, clients, settings, broken = [] } = cluster;
@@ -30,15 +30,15 @@ export function clusterWords({ seed, cluster }: Recording): string {
 }
 
 /** The harm in a few words, for people who do not know the invariant's name. */
-export function harmHeadline({ id, name }: Harm): string {
+export function harmHeadline({ id, name }: ReproducedHarm): string {
   if (id === 'history') return t('Clients got answers that contradict each other');
   return id === 'bug'
     ? t('A node reached a state that it cannot handle, and stopped')
-    : brokenWords(name);
+    : violationHeading(name);
 }
 
 // Untranslated: only the command line prints this.
-function harmLine({ id, name, text }: Harm): string {
+function harmLine({ id, name, text }: ReproducedHarm): string {
   if (id === 'condition') return `${text} is true`;
   return id.startsWith('inv:') ? `${id} ${name} is broken: ${text}` : text;
 }
@@ -48,7 +48,7 @@ export function reproductionText({ recording, harm }: Reproduction): string {
   return [
     clusterWords(recording),
     ...recording.commands.map(({ at, command }) => line(at, printCommand(command))),
-    line(endOf(recording), `# ${harmLine(harm)}`),
+    line(recordingEnd(recording), `# ${harmLine(harm)}`),
   ].join('\n');
 }
 
@@ -62,7 +62,7 @@ export interface ReproductionStep {
   readonly command: Command['type'] | null;
 }
 
-const STORM_VOICE: Voice = { actor: 'storm', isRuleSecret: false };
+const STORM_PERSPECTIVE: Perspective = { actor: 'storm', isRuleSecret: false };
 
 function stepWords(command: Command, world: World): string {
   if (command.type === 'request')
@@ -70,7 +70,9 @@ function stepWords(command: Command, world: World): string {
       client: nodeName(command.client),
       operation: requestWords(command.request),
     });
-  return commandText(givenIn(world, command), STORM_VOICE) ?? capital(commandMark(command).text);
+  return (
+    commandText(issuedIn(world, command), STORM_PERSPECTIVE) ?? capital(commandMark(command).text)
+  );
 }
 
 /** Runs the reproduction, because the words for a command depend on the cluster at its moment. */

@@ -8,8 +8,8 @@ import { replay } from '../../sim/replay.ts';
 import { findReproduction } from './find-reproduction.ts';
 import { conditions, firstHarm, notLinearizable, tryRecording, type Reproduction } from './harm.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
-import { SHORT, shrink } from './shrink.ts';
-import { endOf, withAllRules } from './edits.ts';
+import { SHORT_LENGTH, shrink } from './shrink.ts';
+import { recordingEnd, withAllRules } from './edits.ts';
 import { reproductionSteps } from './reproduction-words.ts';
 
 async function recordingOf(script: string, cluster = {}): Promise<Recording> {
@@ -40,7 +40,7 @@ test('a condition keeps only the command, the nodes and the time that it needs',
   const shrunk = await shrink(reproduction, { target });
   expect(linesOf(shrunk)).toEqual(['put ann 43']);
   expect(shrunk.recording.cluster).toEqual({ stores: 3, clients: 1, settings: {} });
-  expect(endOf(shrunk.recording)).toBeLessThan(3_000_000);
+  expect(recordingEnd(shrunk.recording)).toBeLessThan(3_000_000);
   expect(shrunk.isFinished).toBe(true);
   await expectReplays(shrunk);
   expect(await shrink(reproduction, { target })).toEqual(shrunk);
@@ -57,7 +57,7 @@ test('long pauses go first, so that the other runs are quick', async () => {
   const recording = await recordingOf('wait 40s; put ann 43; wait 1s');
   const reproduction = must((await tryRecording(recording, target)).reproduction, 'a reproduction');
   const shrunk = await shrink(reproduction, { target, limit: { runs: 1 } });
-  expect(endOf(shrunk.recording)).toBeLessThan(11_000_000);
+  expect(recordingEnd(shrunk.recording)).toBeLessThan(11_000_000);
 });
 
 test('a run that keeps every invariant has no harm', async () => {
@@ -86,7 +86,7 @@ test('storms find a short reproduction that does harm only with the rule off', a
   const found = await findReproduction('mut:M19', { from: 1, seeds: 1, seconds: 10 });
   const reproduction = must(found.reproduction, 'a reproduction');
   expect(found.first?.breach).toContain(`${reproduction.harm.id} at record`);
-  expect(reproduction.recording.commands.length).toBeLessThanOrEqual(SHORT);
+  expect(reproduction.recording.commands.length).toBeLessThanOrEqual(SHORT_LENGTH);
   expect((await firstHarm(reproduction.recording))?.harm).toEqual(reproduction.harm);
   expect(await firstHarm(withAllRules(reproduction.recording))).toBeNull();
   await expectReplays(reproduction);

@@ -3,18 +3,18 @@
 // shifts the random delays of all later messages, so a removal that fails once may work after another edit. The passes
 // therefore repeat until a whole round finds nothing.
 
-import { below, between, luck, newRng } from '../../base/rng.ts';
+import { below, between, chance, newRng } from '../../base/rng.ts';
 import { clusterProblem } from '../../lab/recording/recording-format.ts';
 import type { Recording } from '../../sim/recording.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import { sameHarm, tryRecording, type Reproduction, type Target } from './harm.ts';
+import { sameHarm, tryRecording, type Reproduction, type HarmDetector } from './harm.ts';
 import {
   changesRule,
   endingAt,
-  endOf,
+  recordingEnd,
   groupsOf,
-  hastened,
-  plainer,
+  shiftedEarlier,
+  simplerCommands,
   replaced,
   retimed,
   smallerClusters,
@@ -23,28 +23,31 @@ import {
   without,
 } from './edits.ts';
 
-export interface Work {
+export interface ShrinkCost {
   readonly runs: number;
   readonly records: number;
 }
 
 export interface ShrinkOptions {
   /** The harm to preserve. Defaults to the reproduction's own. */
-  readonly target?: Target;
-  readonly limit?: Partial<Work>;
+  readonly target?: HarmDetector;
+  readonly limit?: Partial<ShrinkCost>;
   /** Called after each run, and may yield the thread. Returning `stop` ends shrinking with the best result so far. */
-  readonly onProgress?: (best: Reproduction, done: Work) => void | 'stop' | Promise<void | 'stop'>;
+  readonly onProgress?: (
+    best: Reproduction,
+    done: ShrinkCost,
+  ) => void | 'stop' | Promise<void | 'stop'>;
 }
 
-export interface Shrunk extends Reproduction, Work {
+export interface ShrinkResult extends Reproduction, ShrinkCost {
   /** False if the shrinker stopped before it ran out of edits to try. */
   readonly isFinished: boolean;
 }
 
-export const SHRINK_LIMIT: Work = { runs: 2000, records: 20_000_000 };
+export const SHRINK_LIMIT: ShrinkCost = { runs: 2000, records: 20_000_000 };
 
 /** A reproduction of at most this many commands is short enough to follow. */
-export const SHORT = 12;
+export const SHORT_LENGTH = 12;
 
 /** After a change the harm may come later, for example by one more election. */
 const SLACK: Micros = 3_000_000;
@@ -59,13 +62,15 @@ const GRAINS: readonly Micros[] = [100_000, 10_000, 1000];
 const LONG_PAUSE: Micros = 30_000_000;
 const IDLE_MIN: Micros = 200_000;
 
-export const shrink = (reproduction: Reproduction, options: ShrinkOptions = {}): Promise<Shrunk> =>
-  new Shrinker(reproduction, options).run();
+export const shrink = (
+  reproduction: Reproduction,
+  options: ShrinkOptions = {},
+): Promise<ShrinkResult> => new Shrinker(reproduction, options).run();
 
 class Shrinker {
   #best: Reproduction;
-  readonly #target: Target;
-  readonly #limit: Work;
+  readonly #target: HarmDetector;
+  readonly #limit: ShrinkCost;
   readonly #onProgress: ShrinkOptions['onProgress'];
   readonly #done = { runs: 0, records: 0 };
   #isStopped = false;
@@ -98,7 +103,7 @@ class Shrinker {
     return this.#isStopped || done.runs >= limit.runs || done.records >= limit.records;
   }
 
-  async run(): Promise<Shrunk> {
+  async run(): Promise<ShrinkResult> {
     const { cluster, commands } = this.#now;
     const hasRuleOff = cluster.broken?.length || commands.some((c) => changesRule(c.command));
     if (hasRuleOff && this.#best.harm.id !== 'condition')
@@ -130,12 +135,12 @@ class Shrinker {
   }
 
   async #needsRuleOff(recording: Recording): Promise<boolean> {
-    const control = withAllRules(endingAt(recording, endOf(recording) + 1));
+    const control = withAllRules(endingAt(recording, recordingEnd(recording) + 1));
     return (await this.#play(control)).reproduction === null;
   }
 
   /** Keeps the candidate if its harm appears before `until`. */
-  async #try(candidate: Recording, until = endOf(candidate) + SLACK): Promise<boolean> {
+  async #try(candidate: Recording, until = recordingEnd(candidate) + SLACK): Promise<boolean> {
     if (this.#isSpent) return false;
     const last = candidate.commands.at(-1)?.at ?? 0;
     const { reproduction, records } = await this.#play(endingAt(candidate, Math.max(last, until)));
@@ -148,12 +153,12 @@ class Shrinker {
 
   /** Runs first, because every later run would have to simulate these pauses. */
   async #cutLongPauses(): Promise<void> {
-    let brisk = this.#now;
+    let shortened = this.#now;
     for (let index = 0; index < this.#size; index++) {
-      const pause = timeOf(brisk, index) - timeOf(brisk, index - 1);
-      if (pause > LONG_PAUSE) brisk = hastened(brisk, index, pause - LONG_PAUSE / 3);
+      const pause = timeOf(shortened, index) - timeOf(shortened, index - 1);
+      if (pause > LONG_PAUSE) shortened = shiftedEarlier(shortened, index, pause - LONG_PAUSE / 3);
     }
-    if (brisk !== this.#now) await this.#try(brisk);
+    if (shortened !== this.#now) await this.#try(shortened);
   }
 
   /** Tries removing all commands of one kind, node or key at once, starting with the largest group. */
@@ -177,7 +182,7 @@ class Shrinker {
         const rest = without(this.#now, (_, index) => index >= from && index < to);
         const took = timeOf(this.#now, to) - timeOf(this.#now, from);
         const isLong = size > 1 && took >= 1_000_000;
-        if (!isLong || !(await this.#try(hastened(rest, from, took)))) await this.#try(rest);
+        if (!isLong || !(await this.#try(shiftedEarlier(rest, from, took)))) await this.#try(rest);
       }
     }
   }
@@ -192,11 +197,11 @@ class Shrinker {
   /** Many commands are needed only for their effect on timing. Nudging other commands may achieve the same. */
   async #shake(): Promise<void> {
     const rng = newRng(this.#done.runs, 'shake');
-    for (let left = SHAKES; left > 0 && this.#size > SHORT && !this.#isSpent; left--) {
+    for (let left = SHAKES; left > 0 && this.#size > SHORT_LENGTH && !this.#isSpent; left--) {
       const gone = below(rng, this.#size);
       const moved = Math.min(this.#size - 2, between(rng, Math.max(0, gone - 2), gone + 2));
       const by = between(rng, 0, 2 * NUDGE) - NUDGE;
-      const last = luck(rng, 500_000) ? moved : Infinity;
+      const last = chance(rng, 500_000) ? moved : Infinity;
       const rest = without(this.#now, (_, index) => index === gone);
       const shaken = retimed(rest, (at, i) => (i >= moved && i <= last ? at + by : at));
       if (await this.#try(shaken)) left = SHAKES;
@@ -215,7 +220,7 @@ class Shrinker {
     for (let index = 0, tried = 0; !this.#isSpent;) {
       const timed = this.#now.commands[index];
       if (timed === undefined) return;
-      const command = plainer(timed.command)[tried];
+      const command = simplerCommands(timed.command)[tried];
       if (command === undefined) {
         index = index + 1;
         tried = 0;
@@ -229,9 +234,15 @@ class Shrinker {
       const pause = timeOf(this.#now, index) - timeOf(this.#now, index - 1);
       const kept = [IDLE_MIN / 2, 2_500_000, pause / 2].filter((left) => pause - left >= IDLE_MIN);
       for (const left of kept.toSorted((a, b) => a - b)) {
-        const sooner = hastened(this.#now, index, Math.floor(pause - left));
+        const sooner = shiftedEarlier(this.#now, index, Math.floor(pause - left));
         // The reproduction as a whole must get shorter, or the rounds would never end.
-        if (await this.#try(sooner, Math.min(endOf(sooner) + SLACK, endOf(this.#now) - 1))) break;
+        if (
+          await this.#try(
+            sooner,
+            Math.min(recordingEnd(sooner) + SLACK, recordingEnd(this.#now) - 1),
+          )
+        )
+          break;
       }
     }
   }

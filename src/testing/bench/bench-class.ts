@@ -8,7 +8,7 @@ import { gradeClass } from '../../cli/course.ts';
 import { readRoster } from '../../grading/roster.ts';
 import { gradebookCsv } from '../../grading/tables.ts';
 import { assignmentWith, classZip, generateClass, misjudged } from '../fixtures/class.ts';
-import { timed, type Figure } from './figures.ts';
+import { timed, type Measurement } from './measurements.ts';
 
 const LESSONS =
   `elect who-can-win write-done power-cut split-vote two-stores lose-the-leader disruptive
@@ -21,14 +21,14 @@ const TASKS = [
   ...LESSONS.map((lesson) => ({ lesson })),
 ];
 
-export async function measureClass(): Promise<Figure[]> {
+export async function measureClass(): Promise<Measurement[]> {
   const size = Number(process.env['LOOM_STUDENTS'] ?? 300);
   const assignment = assignmentWith(TASKS);
   const students = await generateClass(assignment, { size, every: 7 });
   const roster = readRoster(students.map(({ name }) => name).join('\n'));
   const folder = mkdtempSync(join(tmpdir(), 'loom-class-'));
-  const planted = students.filter(({ fate }) => fate !== null).length;
-  const figures: Figure[] = [
+  const planted = students.filter(({ planted }) => planted !== null).length;
+  const figures: Measurement[] = [
     { name: `${size} students, planted and found`, value: planted, unit: 'faults' },
   ];
   try {

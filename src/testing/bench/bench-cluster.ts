@@ -3,8 +3,8 @@
 
 import { below, newRng } from '../../base/rng.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
-import { Past, recordsUntil } from '../../projections/fold/past.ts';
-import { leaderOf, storesOf } from '../../projections/topics/cluster/questions.ts';
+import { WorldHistory, recordsUntil } from '../../projections/fold/world-history.ts';
+import { leaderOf, storesOf } from '../../projections/topics/cluster/selectors.ts';
 import { newWorld, type World } from '../../projections/state/world.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
@@ -13,7 +13,7 @@ import type { JournalRecord } from '../../sim/record.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
-import { medians, percentile, timed, type Figure } from './figures.ts';
+import { medians, percentile, timed, type Measurement } from './measurements.ts';
 import { NO_SPLITS, QUIET_PD } from '../../storm/run/quiet-pd.ts';
 
 const SECOND: Micros = 1_000_000;
@@ -32,7 +32,7 @@ const start = (
   });
 
 /** Measures five stores for a minute, both idle and with a put every 20 virtual milliseconds. */
-export const measureCluster = (rounds: number): Promise<Figure[]> =>
+export const measureCluster = (rounds: number): Promise<Measurement[]> =>
   medians(rounds, async (seed) => {
     const bench = new InvariantMonitor();
     let judging = 0;
@@ -87,8 +87,8 @@ const BATCH = 50;
  * the stores from that of the Regions. As in TiKV, the leader of a hibernating Region still contacts PD and its followers
  * occasionally.
  */
-export async function measureRegions(rounds: number): Promise<Figure[]> {
-  const figures: Figure[] = [];
+export async function measureRegions(rounds: number): Promise<Measurement[]> {
+  const figures: Measurement[] = [];
   for (const regions of [1, 10, 100, 1000])
     for (const sleeps of [true, false]) {
       const conductor = await idleRegions(regions, sleeps);
@@ -153,7 +153,7 @@ const SEEKS = 200;
  * Runs three stores for ten virtual minutes with puts and kills, and folds the records as the page does. Then it drags
  * back and forth over the whole timeline and jumps around. It measures only building the past world, not drawing it.
  */
-export async function measurePast(): Promise<Figure[]> {
+export async function measurePast(): Promise<Measurement[]> {
   const records: JournalRecord[] = [];
   const conductor = await start(7, 3, (batch) => records.push(...batch));
   for (let ten = 0; ten < 60; ten++) {
@@ -162,7 +162,7 @@ export async function measurePast(): Promise<Figure[]> {
     if (ten % 6 === 4) await conductor.give({ type: 'restart', node: 's1' });
     await putOften(conductor, 100, SECOND / 10);
   }
-  const past = new Past();
+  const past = new WorldHistory();
   const world = newWorld();
   for (const record of records) {
     foldRecord(world, record);
@@ -170,7 +170,7 @@ export async function measurePast(): Promise<Figure[]> {
   }
   const times: { readonly wall: number; readonly thread: number }[] = [];
   let from: World | null = null;
-  for (const at of places(conductor.now))
+  for (const at of seekTimes(conductor.now))
     times.push(
       await timed(() => (from = past.worldAfter(records, recordsUntil(records, at), from))),
     );
@@ -187,7 +187,7 @@ export async function measurePast(): Promise<Figure[]> {
 }
 
 /** The seek positions: backward over the whole timeline, forward again, and then random jumps. */
-function places(end: Micros): Micros[] {
+function seekTimes(end: Micros): Micros[] {
   const back = Array.from({ length: SEEKS }, (_, i) => Math.floor((end * (SEEKS - i)) / SEEKS));
   const rng = newRng(5, 'seeks');
   const anywhere = Array.from({ length: SEEKS }, () => below(rng, end));

@@ -9,8 +9,8 @@ import { pathToFileURL } from 'node:url';
 import { must } from '../../base/assert.ts';
 import { inBrowser } from './bench-page.ts';
 import { measurePlots } from './bench-plots.ts';
-import { medians, type Figure } from './figures.ts';
-import type { Turn, TurnCost } from './short-runs.ts';
+import { medians, type Measurement } from './measurements.ts';
+import type { BenchTurn, TurnCost } from './short-runs.ts';
 
 /** Node needs about this many runs to compile the engine. */
 const FIRST_RUNS = 2000;
@@ -18,7 +18,7 @@ const RUNS_PER_ROUND = 600;
 const RUNS_PER_TURN = 200;
 const FEW_SEEDS = 400;
 
-export async function measureExperiments(rounds: number): Promise<Figure[]> {
+export async function measureExperiments(rounds: number): Promise<Measurement[]> {
   const inNode = await measureShortRuns(rounds);
   return inNode.concat(await inBrowser(measurePlots));
 }
@@ -29,7 +29,7 @@ interface Contender {
   readonly child: ChildProcess;
 }
 
-async function measureShortRuns(rounds: number): Promise<Figure[]> {
+async function measureShortRuns(rounds: number): Promise<Measurement[]> {
   const folder = mkdtempSync(join(tmpdir(), 'loom-runs-'));
   const contenders: Contender[] = [];
   try {
@@ -44,7 +44,7 @@ async function measureShortRuns(rounds: number): Promise<Figure[]> {
     const baseline = checkout ? await enter('the baseline’s library', checkout) : null;
     await enter('the library', '.');
     const runner = await enter('an experiment', null);
-    const race = async (runs: number, stage: string): Promise<Figure[]> =>
+    const race = async (runs: number, stage: string): Promise<Measurement[]> =>
       rateFigures(await ratesInTurns(contenders, runs), baseline, stage);
     const cold = await race(FIRST_RUNS, `first ${FIRST_RUNS}`);
     const warm = await medians(rounds, () => race(RUNS_PER_ROUND, 'warm'));
@@ -68,7 +68,7 @@ async function bundle(checkout: string, entry: string, parent: string): Promise<
 
 const play = (
   { name, library, child }: Contender,
-  turn: Omit<Turn, 'library'>,
+  turn: Omit<BenchTurn, 'library'>,
 ): Promise<TurnCost> =>
   new Promise((settle, refuse) => {
     const onExit = (): void => refuse(new Error(`The runs through ${name} failed.`));
@@ -98,7 +98,7 @@ function rateFigures(
   rates: Map<Contender, number>,
   baseline: Contender | null,
   stage: string,
-): Figure[] {
+): Measurement[] {
   const old = baseline && rates.get(baseline);
   return [...rates].flatMap(([each, value]) => {
     const name = `short runs through ${each.name}, ${stage}`;
@@ -110,7 +110,7 @@ function rateFigures(
 }
 
 /** Ten small experiments surround the large one, so that both sizes see the same noise and garbage collection. */
-async function tenTimesTheSeeds(runner: Contender): Promise<Figure[]> {
+async function tenTimesTheSeeds(runner: Contender): Promise<Measurement[]> {
   const fiveSmall = async (): Promise<number> => {
     let seconds = 0;
     for (let i = 0; i < 5; i++) seconds += (await play(runner, { seeds: FEW_SEEDS })).seconds;

@@ -6,7 +6,7 @@ import { SCRIPTED } from '../../lessons/catalogue.ts';
 import { VIEWS } from '../../projections/pictures/views/view-table.ts';
 import type { TrySource } from '../../scenes/scene-format.ts';
 import { inBrowser, PAGE_ADDRESS } from './bench-page.ts';
-import { percentile, type Figure } from './figures.ts';
+import { percentile, type Measurement } from './measurements.ts';
 
 /** The pixels that the pointer moves per frame, which makes a brisk drag. */
 const STRIDE = 8;
@@ -29,9 +29,9 @@ const TRIES = SCRIPTED.flatMap(({ id, script }) =>
   script.flatMap((step, i) => (isDragged(step.try) ? [{ id, step: i + 1 }] : [])),
 );
 
-export const measureFigures = (): Promise<Figure[]> =>
+export const measureFigures = (): Promise<Measurement[]> =>
   inBrowser(async (browser) => {
-    const figures: Figure[] = [];
+    const figures: Measurement[] = [];
     const all: number[] = [];
     for (const { id, step } of TRIES) {
       const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });

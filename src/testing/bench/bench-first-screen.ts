@@ -3,20 +3,21 @@
 
 import type { Browser } from 'playwright';
 import { inBrowser } from './bench-page.ts';
-import { medians, type Figure } from './figures.ts';
+import { medians, type Measurement } from './measurements.ts';
 import { serveSlowly, type SlowSite } from './slow-site.ts';
 
-export const measureFirstScreen = (rounds: number): Promise<Figure[]> => inTurns(rounds, visit);
+export const measureFirstScreen = (rounds: number): Promise<Measurement[]> =>
+  inTurns(rounds, visit);
 
 /** Measures this build, alternating with the one in `LOOM_OLD_DIST` if that is set. */
-export const inTurns = (rounds: number, measure: typeof visit): Promise<Figure[]> =>
+export const inTurns = (rounds: number, measure: typeof visit): Promise<Measurement[]> =>
   inBrowser(async (browser) => {
     const sites = new Map([['this build', await serveSlowly('dist')]]);
     try {
       const old = process.env['LOOM_OLD_DIST'];
       if (old !== undefined) sites.set('old build', await serveSlowly(old));
       return await medians(rounds, async () => {
-        const figures: Figure[] = [];
+        const figures: Measurement[] = [];
         for (const [name, site] of sites) figures.push(...(await measure(browser, name, site)));
         return figures;
       });
@@ -25,7 +26,7 @@ export const inTurns = (rounds: number, measure: typeof visit): Promise<Figure[]
     }
   });
 
-async function visit(browser: Browser, name: string, site: SlowSite): Promise<Figure[]> {
+async function visit(browser: Browser, name: string, site: SlowSite): Promise<Measurement[]> {
   // Each page has a context of its own, so its caches are empty.
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   await page.goto(site.address, { waitUntil: 'commit' });

@@ -8,7 +8,7 @@ import { below, newRng } from '../../base/rng.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { fakePage, type FakePage } from '../harness/fakes/fake-page.ts';
 import { inBrowser, PAGE_ADDRESS } from './bench-page.ts';
-import { percentile, timed, type Figure } from './figures.ts';
+import { percentile, timed, type Measurement } from './measurements.ts';
 
 const SECOND: Micros = 1_000_000;
 const CLUSTER = { stores: 3, clients: 1, seed: 7, settings: {} };
@@ -28,7 +28,7 @@ function moments(count: number): Micros[] {
   return Array.from({ length: count }, () => below(rng, 600 * SECOND)).toSorted((a, b) => b - a);
 }
 
-const spread = (name: string, times: readonly number[]): Figure[] =>
+const spread = (name: string, times: readonly number[]): Measurement[] =>
   [50, 95].map((p) => ({ name: `${name}, p${p}`, value: percentile(times, p), unit: 'ms' }));
 
 function heapMiB(): number {
@@ -42,7 +42,7 @@ async function act({ session }: FakePage, at: Micros): Promise<void> {
   assert(switched !== null, 'acting in the past starts a history');
 }
 
-export async function measureHistories(rounds: number): Promise<Figure[]> {
+export async function measureHistories(rounds: number): Promise<Measurement[]> {
   // Node 20 has no `navigator`, which the conductor checks for locks.
   if (!('navigator' in globalThis)) Object.assign(globalThis, { navigator: {} });
   const empty = heapMiB();
@@ -56,7 +56,7 @@ export async function measureHistories(rounds: number): Promise<Figure[]> {
     for (const line of ['resume s2', `wait ${6 * i}s`]) await page.call.run(line);
   }
   const ten = heapMiB() - empty;
-  const figures: Figure[] = [];
+  const figures: Measurement[] = [];
   for (const [how, looks] of WAYS) {
     await page.session.histories.open(1);
     const times: Awaited<ReturnType<typeof timed>>[] = [];
@@ -105,7 +105,7 @@ async function actInPage(plan: { looks: boolean; moments: Micros[]; act: typeof 
   return { shown, stored };
 }
 
-export const measureHistoriesInPage = (rounds: number): Promise<Figure[]> =>
+export const measureHistoriesInPage = (rounds: number): Promise<Measurement[]> =>
   inBrowser(async (browser) => {
     const page = await browser.newPage();
     await page.goto(PAGE_ADDRESS);
@@ -115,7 +115,7 @@ export const measureHistoriesInPage = (rounds: number): Promise<Figure[]> =>
       await window.lab.stop();
     }, CLUSTER);
     for (const line of BUSY) await page.evaluate((text) => window.lab.run(text), line);
-    const figures: Figure[] = [];
+    const figures: Measurement[] = [];
     for (const [how, looks] of WAYS) {
       const plan = { looks, moments: moments(8 * rounds), act: ACT };
       const { shown, stored } = await page.evaluate(actInPage, plan);

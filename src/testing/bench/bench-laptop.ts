@@ -4,7 +4,7 @@ import { sum } from 'd3';
 import type { Browser, CDPSession, Page } from 'playwright';
 import type { BrowserLab } from '../../browser/protocol/browser-lab.ts';
 import { inTurns } from './bench-first-screen.ts';
-import type { Figure } from './figures.ts';
+import type { Measurement } from './measurements.ts';
 import type { SlowSite } from './slow-site.ts';
 
 const WATCHED_MS = 8000;
@@ -14,9 +14,9 @@ const SETTLING_MS = 4000;
 
 type Counting = typeof globalThis & { lab: BrowserLab; frameCount: number };
 
-export const measureLaptop = (rounds: number): Promise<Figure[]> => inTurns(rounds, visit);
+export const measureLaptop = (rounds: number): Promise<Measurement[]> => inTurns(rounds, visit);
 
-async function visit(browser: Browser, build: string, site: SlowSite): Promise<Figure[]> {
+async function visit(browser: Browser, build: string, site: SlowSite): Promise<Measurement[]> {
   const page = await browser.newPage({
     viewport: { width: 1440, height: 900 },
     serviceWorkers: 'block',

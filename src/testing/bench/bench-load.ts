@@ -5,15 +5,15 @@ import type { Browser, CDPSession, Page } from 'playwright';
 import type { BrowserLab } from '../../browser/protocol/browser-lab.ts';
 import { inTurns } from './bench-first-screen.ts';
 import { processorSeconds } from './bench-laptop.ts';
-import type { Figure } from './figures.ts';
+import type { Measurement } from './measurements.ts';
 import type { SlowSite } from './slow-site.ts';
 
 const MINUTES = [2, 10, 20, 30, 45, 60];
 
 type WithLab = typeof globalThis & { lab: BrowserLab };
 
-export const measureMemory = (rounds: number): Promise<Figure[]> => inTurns(rounds, memoryOf);
-export const measureLoad = (rounds: number): Promise<Figure[]> => inTurns(rounds, speedOf);
+export const measureMemory = (rounds: number): Promise<Measurement[]> => inTurns(rounds, memoryOf);
+export const measureLoad = (rounds: number): Promise<Measurement[]> => inTurns(rounds, speedOf);
 
 async function loadedPage(browser: Browser, site: SlowSite): Promise<Page> {
   const page = await browser.newPage({
@@ -30,7 +30,7 @@ async function loadedPage(browser: Browser, site: SlowSite): Promise<Page> {
 }
 
 /** The cluster grows under the load, so every build is timed over the same virtual seconds. */
-async function speedOf(browser: Browser, build: string, site: SlowSite): Promise<Figure[]> {
+async function speedOf(browser: Browser, build: string, site: SlowSite): Promise<Measurement[]> {
   const page = await loadedPage(browser, site);
   const session = await browser.newBrowserCDPSession();
   const from = await page.evaluate(playTo, 20_000);
@@ -41,10 +41,10 @@ async function speedOf(browser: Browser, build: string, site: SlowSite): Promise
   return [{ name: `${build}: a load at top speed`, value, unit: 'virtual s per processor s' }];
 }
 
-async function memoryOf(browser: Browser, build: string, site: SlowSite): Promise<Figure[]> {
+async function memoryOf(browser: Browser, build: string, site: SlowSite): Promise<Measurement[]> {
   const page = await loadedPage(browser, site);
   const session = await browser.newBrowserCDPSession();
-  const figures: Figure[] = [];
+  const figures: Measurement[] = [];
   for (const minutes of MINUTES) {
     await page.evaluate(playTo, minutes * 60_000);
     for (const kind of ['page', 'worker']) {

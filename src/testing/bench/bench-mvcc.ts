@@ -5,7 +5,7 @@ import { newRng, below } from '../../base/rng.ts';
 import { KvEngine } from '../../tikv/kv/engine.ts';
 import { appendTs, encodeKey } from '../../tikv/mvcc/key.ts';
 import { encodeWrite, newWrite } from '../../tikv/mvcc/write.ts';
-import { timed, type Figure } from './figures.ts';
+import { timed, type Measurement } from './measurements.ts';
 import { LocalStore } from '../model/local-store.ts';
 import { getRequest, mutation, prewriteRequest, scanRequest } from '../model/must-store.ts';
 
@@ -34,14 +34,14 @@ const keyOf = (n: number) => `key${String(n).padStart(7, '0')}`;
  * of 12 intervals of 15 ms. The case of 1,000,000 keys with 100 versions is omitted because it needs more memory than a
  * tab has.
  */
-export async function measureMvcc(): Promise<Figure[]> {
+export async function measureMvcc(): Promise<Measurement[]> {
   await measure(1_000, 3);
-  const figures: Figure[] = [];
+  const figures: Measurement[] = [];
   for (const [keys, versions] of SIZES) figures.push(...(await measure(keys, versions)));
   return figures;
 }
 
-async function measure(keys: number, versions: number): Promise<Figure[]> {
+async function measure(keys: number, versions: number): Promise<Measurement[]> {
   const rng = newRng(keys, `bench ${versions}`);
   let store = new LocalStore();
   const filling = await timed(() => (store = new LocalStore(filled(keys, versions))));

@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MIB } from '../../cli/playground/limits.ts';
-import { percentile, type Figure } from './figures.ts';
+import { percentile, type Measurement } from './measurements.ts';
 import { buildWorkloads, MeasuredPlayground, WORKLOADS } from './measured-playground.ts';
 
 const KEYS = 100_000;
@@ -42,7 +42,7 @@ async function timestampsDuring(
   return timestamps;
 }
 
-async function hugeTransaction(playground: MeasuredPlayground): Promise<Figure[]> {
+async function hugeTransaction(playground: MeasuredPlayground): Promise<Measurement[]> {
   const began = performance.now();
   const timestamps = await timestampsDuring(playground, () => playground.run('commit', KEYS));
   const took = performance.now() - began;
@@ -58,7 +58,7 @@ async function hugeTransaction(playground: MeasuredPlayground): Promise<Figure[]
   ];
 }
 
-async function suspension(playground: MeasuredPlayground): Promise<Figure[]> {
+async function suspension(playground: MeasuredPlayground): Promise<Measurement[]> {
   await playground.run('batch', 20_000);
   playground.child.kill('SIGSTOP');
   await sleep(SUSPENDED_MS);
@@ -72,7 +72,7 @@ async function suspension(playground: MeasuredPlayground): Promise<Figure[]> {
   return [{ name, value: first.arrivedAt - resumedAt, unit: 'ms' }];
 }
 
-async function filling(playground: MeasuredPlayground): Promise<Figure[]> {
+async function filling(playground: MeasuredPlayground): Promise<Measurement[]> {
   const began = performance.now();
   const bytes = Number(await playground.run('fill'));
   const took = performance.now() - began;
@@ -87,7 +87,7 @@ async function filling(playground: MeasuredPlayground): Promise<Figure[]> {
   ];
 }
 
-export async function measureOverload(): Promise<Figure[]> {
+export async function measureOverload(): Promise<Measurement[]> {
   buildWorkloads();
   return [
     ...(await MeasuredPlayground.runFor(hugeTransaction)),

@@ -5,7 +5,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import type { Browser, chromium as Chromium } from 'playwright';
 import { findChromium } from '../../package/find-chromium.mjs';
 import type { BrowserLab } from '../../browser/protocol/browser-lab.ts';
-import { medians, percentile, type Figure } from './figures.ts';
+import { medians, percentile, type Measurement } from './measurements.ts';
 import { busyFixture } from '../fixtures/cluster-fixtures.ts';
 
 const PORT = 4197;
@@ -42,7 +42,7 @@ async function serve(): Promise<ChildProcess> {
   return server;
 }
 
-export const measurePage = (rounds: number): Promise<Figure[]> =>
+export const measurePage = (rounds: number): Promise<Measurement[]> =>
   inBrowser(async (browser) => {
     const page = await browser.newPage();
     await page.goto(PAGE_ADDRESS);
@@ -94,9 +94,9 @@ async function measureInPage() {
 }
 
 /** Measures the time from the start of a reload until the cluster answers a read, after a busy hour and after an idle day. */
-export const measureReload = (rounds: number): Promise<Figure[]> =>
+export const measureReload = (rounds: number): Promise<Measurement[]> =>
   inBrowser(async (browser) => {
-    const figures: Figure[] = [];
+    const figures: Measurement[] = [];
     const histories = [
       ['a virtual hour at 20 operations a second', 'load uniform 20/s', 60],
       ['an idle virtual day', null, 24 * 60],
@@ -148,14 +148,14 @@ const WATCHED_MS = 10_000;
  * transactions. A frame's script time covers its animation callbacks and their microtasks, in which React re-renders.
  * Both wall-clock and CPU time come from Chromium's trace, which adds a little overhead.
  */
-export const measureFrames = (): Promise<Figure[]> =>
+export const measureFrames = (): Promise<Measurement[]> =>
   inBrowser(async (browser) => {
     const state = { playing: true, speed: SPEED, autoPace: false };
     const stills = [0, TRANSACTIONS].map((paying) => {
       const fixture = busyFixture(MESSAGES, (2 * WATCHED_MS * SPEED) / 1e9, paying);
       return { records: fixture.records, at: 44_200_000, runs: true, state };
     });
-    const figures: Figure[] = [];
+    const figures: Measurement[] = [];
     const cases = ['nothing', 'a Region'].flatMap((chosen) =>
       stills.map((still, i) => [chosen, still, i > 0] as const),
     );
@@ -197,7 +197,7 @@ interface TraceEvent {
   readonly tdur?: number;
 }
 
-export function frameFigures(trace: Buffer, name: string): Figure[] {
+export function frameFigures(trace: Buffer, name: string): Measurement[] {
   const { traceEvents } = JSON.parse(trace.toString()) as { traceEvents: TraceEvent[] };
   const all = traceEvents
     .filter((event) => event.name === 'FireAnimationFrame' && event.ph === 'X')

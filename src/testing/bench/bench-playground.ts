@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { SEGMENT_BYTES_MAX } from '../../cli/playground/limits.ts';
-import { mediansOfColdRounds, type Figure } from './figures.ts';
+import { mediansOfColdRounds, type Measurement } from './measurements.ts';
 import { buildWorkloads, MeasuredPlayground } from './measured-playground.ts';
 
 /** Enough 256 KiB values to fill a segment. */
@@ -24,7 +24,7 @@ const costOf = (workload: string, keys: number): Promise<number> =>
   });
 
 /** `fixed` is the cost with no keys, which would make the ratio look better than it is. */
-async function growthOf(workload: string, how: string, fixed: number): Promise<Figure[]> {
+async function growthOf(workload: string, how: string, fixed: number): Promise<Measurement[]> {
   const few = await costOf(workload, 2000);
   const many = await costOf(workload, 20_000);
   return [
@@ -46,7 +46,7 @@ const rateOf = (workload: string, count: number, checkout?: string): Promise<num
     return count / ((await playground.used()) - before);
   }, checkout);
 
-async function ratesOf(workload: string, count: number): Promise<Figure[]> {
+async function ratesOf(workload: string, count: number): Promise<Measurement[]> {
   const checkout = process.env['LOOM_BASELINE'];
   const unit = 'per processor s';
   const own = { name: `${workload}, 32 callers`, value: await rateOf(workload, count), unit };
@@ -59,7 +59,7 @@ async function ratesOf(workload: string, count: number): Promise<Figure[]> {
   ];
 }
 
-async function idleShare(playground: MeasuredPlayground): Promise<Figure> {
+async function idleShare(playground: MeasuredPlayground): Promise<Measurement> {
   await sleep(1000);
   const before = await playground.used();
   await sleep(IDLE_MS);
@@ -67,7 +67,7 @@ async function idleShare(playground: MeasuredPlayground): Promise<Figure> {
   return { name: 'an idle playground', value: (100 * usedMs) / IDLE_MS, unit: '% of a core' };
 }
 
-export function measurePlayground(rounds: number): Promise<Figure[]> {
+export function measurePlayground(rounds: number): Promise<Measurement[]> {
   buildWorkloads();
   return mediansOfColdRounds(rounds, async () => {
     const fixed = await costOf('puts', 0);

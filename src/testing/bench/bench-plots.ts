@@ -2,13 +2,13 @@
 
 import type { Browser } from 'playwright';
 import { assert } from '../../base/assert.ts';
-import { startInMemory } from '../../lab/in-memory.ts';
+import { startInMemory } from '../../lab/in-memory/in-memory.ts';
 import { EXPERIMENT_IDS } from '../../lessons/experiments/all.ts';
 import { PAGE_ADDRESS } from './bench-page.ts';
-import type { Figure } from './figures.ts';
+import type { Measurement } from './measurements.ts';
 
 /** These selectors match once the plot has its first dots, and once it is finished. */
-interface Signs {
+interface PlotSelectors {
   readonly first: string;
   readonly end: string;
 }
@@ -22,18 +22,18 @@ interface Waits {
 
 type WatchedWindow = typeof window & { waits: Promise<Waits> };
 
-const OF_EXPERIMENT: Signs = {
+const OF_EXPERIMENT: PlotSelectors = {
   first: '.runs-chart:not([data-dots="0"])',
   end: '.plot-screen[data-stage=result]',
 };
 
-const OF_ODDS: Signs = {
+const OF_ODDS: PlotSelectors = {
   first: '.plot-drawing[data-points]:not([data-points="0"])',
   end: '.plot-screen[data-stage=done]',
 };
 
-export async function measurePlots(browser: Browser): Promise<Figure[]> {
-  const figures: Figure[] = [];
+export async function measurePlots(browser: Browser): Promise<Measurement[]> {
+  const figures: Measurement[] = [];
   for (const id of EXPERIMENT_IDS)
     figures.push(...(await measurePlot(browser, id, `?experiment=${id}`, OF_EXPERIMENT)));
   const query = `?odds=split-vote${await splitVoteLink()}`;
@@ -53,8 +53,8 @@ async function measurePlot(
   browser: Browser,
   name: string,
   query: string,
-  signs: Signs,
-): Promise<Figure[]> {
+  signs: PlotSelectors,
+): Promise<Measurement[]> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   await page.addInitScript(watchInPage, signs);
   const before = await processorSeconds(browser);
@@ -81,7 +81,7 @@ async function processorSeconds(browser: Browser): Promise<number> {
  * This runs in the page. Seed 1 starts as soon as the plot's screen exists, even behind the guess, so the clock starts
  * then, and the guess is skipped at once.
  */
-function watchInPage(signs: Signs): void {
+function watchInPage(signs: PlotSelectors): void {
   const timeOf = (selector: string): Promise<number> =>
     new Promise((settle, refuse) => {
       setTimeout(() => refuse(new Error(`${selector} did not appear.`)), 300_000);

@@ -11,7 +11,7 @@ import { NO_LIMIT } from '../../tikv/raft/entry.ts';
 import type { Message } from '../../tikv/raft/message.ts';
 import { newRawNode } from '../../tikv/raft/raw-node.ts';
 import { newMemStorage } from '../../tikv/raft/storage.ts';
-import { medians, timed, type Figure } from './figures.ts';
+import { medians, timed, type Measurement } from './measurements.ts';
 import { conf } from '../harness/drivers/raft-network.ts';
 
 const IN_FLIGHT = 64;
@@ -39,7 +39,7 @@ async function measure<M>(
   name: string,
   peers: readonly Peer<M>[],
   proposals: number,
-): Promise<Figure[]> {
+): Promise<Measurement[]> {
   const leader = must(peers[0], 'three peers');
   let queue: (readonly M[])[] = [];
   let delivered = 0;
@@ -227,16 +227,16 @@ function installCoaty(): Coaty {
   } as Coaty;
 }
 
-const measureOurs = (told: boolean): Promise<Figure[]> => {
+const measureOurs = (told: boolean): Promise<Measurement[]> => {
   const peers = PEERS.map((id) => ourPeer(id, told));
   return measure(`Raft core${told ? ', all events told' : ''}`, peers, OUR_PROPOSALS);
 };
 
-export const measureRaft = (rounds: number): Promise<Figure[]> =>
+export const measureRaft = (rounds: number): Promise<Measurement[]> =>
   medians(rounds, () => measureOurs(false));
 
 /** Measures both libraries. They alternate, so that a busy machine slows both equally. */
-export async function compareRaft(rounds: number): Promise<Figure[]> {
+export async function compareRaft(rounds: number): Promise<Measurement[]> {
   const coaty = installCoaty();
   coaty.logger.setLogger(coaty.logger.discardLogger);
   return medians(rounds, async () => {

@@ -5,7 +5,7 @@ import { assert, must } from '../../base/assert.ts';
 import { builtInExercises, findExercise } from '../../exercises/catalog.ts';
 import { judgeRule } from '../../exercises/referee.ts';
 import { RULE_ANSWERS } from '../fixtures/rule-answers.ts';
-import { percentile, processorMs, type Figure } from './figures.ts';
+import { percentile, processorMs, type Measurement } from './measurements.ts';
 
 /** Processor time until the first report of a case that differs, and until the verdict. */
 async function judge(name: string, text: string) {
@@ -19,12 +19,12 @@ async function judge(name: string, text: string) {
   return { first: Math.min(first, whole), whole, hasReproduction: judged.verdict.story !== null };
 }
 
-const spread = (name: string, times: readonly number[]): Figure[] => [
+const spread = (name: string, times: readonly number[]): Measurement[] => [
   ...[50, 90].map((p) => ({ name: `${name}, p${p}`, value: percentile(times, p), unit: 'ms' })),
   { name: `${name}, slowest`, value: Math.max(...times), unit: 'ms' },
 ];
 
-export async function measureRules(): Promise<Figure[]> {
+export async function measureRules(): Promise<Measurement[]> {
   const wrong = [];
   for (const { exercise, text, kind } of RULE_ANSWERS)
     if (kind !== 'right') wrong.push(await judge(exercise, text));

@@ -8,7 +8,7 @@ import { SCHEDULE_EXAMPLES, type ScheduleExample } from '../../schedules/example
 import { MODES } from '../../sim/mark.ts';
 import { heapsOf } from './bench-load.ts';
 import { inBrowser, PAGE_ADDRESS } from './bench-page.ts';
-import { medians, percentile, timed, type Figure } from './figures.ts';
+import { medians, percentile, timed, type Measurement } from './measurements.ts';
 
 const MOVES = 60;
 const LOADED_MS = 10_000;
@@ -16,7 +16,7 @@ const MANY = 'r1(x) r2(y) r3(z) w1(y=x+1) w2(z=y+1) w3(x=z+1)';
 /** V8 needs about this many rounds of the examples to compile the engine. */
 const WARM_UP_ROUNDS = 3;
 
-async function warmRun(): Promise<Figure[]> {
+async function warmRun(): Promise<Measurement[]> {
   let runs = 0;
   const { thread } = await timed(async () => {
     for (const { id } of SCHEDULE_EXAMPLES)
@@ -47,7 +47,7 @@ function watchInPage(): void {
 }
 
 /** Returns the seconds from `since`, by the page's clock, until the first and the last row were complete. */
-async function rowFigures(page: Page, name: string, since: number): Promise<Figure[]> {
+async function rowFigures(page: Page, name: string, since: number): Promise<Measurement[]> {
   await page.waitForFunction(() => (window as WatchedWindow).rowsAt.length === 5, null, {
     polling: 250,
   });
@@ -70,7 +70,7 @@ async function openPage(browser: Browser, query: string): Promise<Page> {
 async function clickExample(
   browser: Browser,
   { id, title }: ScheduleExample,
-): Promise<[Page, Figure[]]> {
+): Promise<[Page, Measurement[]]> {
   const page = await openPage(browser, '?bench=transactions');
   await page.waitForTimeout(LOADED_MS);
   const since = await page
@@ -83,7 +83,7 @@ async function clickExample(
 }
 
 /** Runs in the page. Measures from an arrow key press to the end of the frame that shows the new run. */
-async function timeMove(grip: HTMLElement, key: string): Promise<number> {
+async function timeMove(handle: HTMLElement, key: string): Promise<number> {
   const began = performance.now();
   const main = document.querySelector('main')!;
   const drawn = new Promise((done) => {
@@ -92,17 +92,17 @@ async function timeMove(grip: HTMLElement, key: string): Promise<number> {
     });
     observer.observe(main, { attributeFilter: ['aria-busy'] });
   });
-  grip.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+  handle.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
   await drawn;
   await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
   return performance.now() - began;
 }
 
-async function measureMoves(page: Page, step: string, name: string): Promise<Figure[]> {
+async function measureMoves(page: Page, step: string, name: string): Promise<Measurement[]> {
   const times: number[] = [];
   for (let move = 0; move < MOVES; move++) {
-    const grip = page.locator(`[data-step="${step}"] .step-grip`);
-    times.push(await grip.evaluate(timeMove, move % 2 === 0 ? 'ArrowDown' : 'ArrowUp'));
+    const handle = page.locator(`[data-step="${step}"] .step-grip`);
+    times.push(await handle.evaluate(timeMove, move % 2 === 0 ? 'ArrowDown' : 'ArrowUp'));
   }
   return [50, 95].map((rank) => ({
     name: `${name}, p${rank}`,
@@ -111,9 +111,9 @@ async function measureMoves(page: Page, step: string, name: string): Promise<Fig
   }));
 }
 
-async function measureMany(browser: Browser, page: Page): Promise<Figure[]> {
+async function measureMany(browser: Browser, page: Page): Promise<Measurement[]> {
   const session = await browser.newBrowserCDPSession();
-  const figures: Figure[] = [];
+  const figures: Measurement[] = [];
   await page.evaluate(() => ((window as WatchedWindow).longestTask = 0));
   const began = performance.now();
   await page.locator('textarea').fill(MANY);
@@ -143,7 +143,7 @@ async function measureMany(browser: Browser, page: Page): Promise<Figure[]> {
   return figures;
 }
 
-async function measureInPage(browser: Browser): Promise<Figure[]> {
+async function measureInPage(browser: Browser): Promise<Measurement[]> {
   const linked = await openPage(browser, '?schedule=lost-update');
   const figures = await rowFigures(linked, 'lost-update as a first visit', 0);
   await linked.close();
@@ -159,7 +159,7 @@ async function measureInPage(browser: Browser): Promise<Figure[]> {
   return figures;
 }
 
-export async function measureSchedules(rounds: number): Promise<Figure[]> {
+export async function measureSchedules(rounds: number): Promise<Measurement[]> {
   for (let round = 1; round < WARM_UP_ROUNDS; round++) await warmRun();
   return [...(await medians(rounds, warmRun)), ...(await inBrowser(measureInPage))];
 }

@@ -8,13 +8,13 @@ import { PlaygroundSegments } from '../../cli/playground-segments.ts';
 import { GC_LIFE_TIME_MS, MIB, PLAYGROUND_SETTINGS } from '../../cli/playground/limits.ts';
 import { Playground } from '../../cli/playground/playground.ts';
 import { say } from '../../cli/program.ts';
-import { DoorClient, type Route } from '../playground/door-client.ts';
-import { percentile, type Figure } from './figures.ts';
+import { GrpcTestClient, type StoreRoute } from '../playground/grpc-test-client.ts';
+import { percentile, type Measurement } from './measurements.ts';
 
 const ACCOUNTS = Array.from({ length: 60 }, (_, i) => `account${i}`);
 
 /** Moves one unit between two accounts, in two phases. Each key is sent by itself, because Regions split. */
-async function transfer(client: DoorClient, n: number): Promise<void> {
+async function transfer(client: GrpcTestClient, n: number): Promise<void> {
   const keys = [n, 7 * n + 1].map((i) => ACCOUNTS[i % ACCOUNTS.length]!);
   type Answer = {
     regionError: { message: string };
@@ -23,7 +23,7 @@ async function transfer(client: DoorClient, n: number): Promise<void> {
   };
   const routed = async <T extends Answer>(
     key: string,
-    ask: (route: Route) => Promise<T>,
+    ask: (route: StoreRoute) => Promise<T>,
   ): Promise<T> => {
     for (let tries = 0; tries < 100; tries++) {
       const answer = await ask(await client.route('txn', key));
@@ -53,7 +53,7 @@ async function transfer(client: DoorClient, n: number): Promise<void> {
  * Runs bank transfers continuously. `LOOM_SOAK_MINUTES` (default 30) sets the duration, and `LOOM_SOAK_RATE` the
  * transfers per second. `LOOM_SOAK_PROGRAM` is a shell command to run instead, with PD's address in `$PD`.
  */
-export async function soakPlayground(): Promise<Figure[]> {
+export async function soakPlayground(): Promise<Measurement[]> {
   const {
     LOOM_SOAK_MINUTES = '30',
     LOOM_SOAK_RATE = '1000',
@@ -78,7 +78,7 @@ export async function soakPlayground(): Promise<Figure[]> {
     },
   });
   const playground = must(started, 'a playground');
-  const client = new DoorClient(playground.status());
+  const client = new GrpcTestClient(playground.status());
   const round = async (): Promise<unknown> => {
     if (program === undefined)
       return Promise.all([transfer(client, count.rounds), sleep(1000 / Number(LOOM_SOAK_RATE))]);
@@ -105,7 +105,7 @@ export async function soakPlayground(): Promise<Figure[]> {
   client.close();
   await playground.close();
   const isFine = (await segments.finish(playground.lab)) === 0;
-  const quarter = (n: number): Figure => {
+  const quarter = (n: number): Measurement => {
     const samples = memory.slice(((n - 1) * memory.length) / 4, (n * memory.length) / 4);
     return {
       name: `resident memory in quarter ${n}, 95th percentile`,

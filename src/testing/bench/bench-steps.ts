@@ -3,7 +3,7 @@
 
 import type { Browser, Page } from 'playwright';
 import { frameFigures, inBrowser, PAGE_ADDRESS } from './bench-page.ts';
-import { percentile, type Figure } from './figures.ts';
+import { percentile, type Measurement } from './measurements.ts';
 
 const TURNS_PER_ROUND = 6;
 const TRANSFERS_AT_ONCE = 20;
@@ -54,7 +54,7 @@ async function timeClick(button: HTMLElement): Promise<{ press: number; result: 
   return { press: watch.firstAt - began, result: watch.drawnAt - began };
 }
 
-async function measurePresses(browser: Browser, rounds: number): Promise<Figure[]> {
+async function measurePresses(browser: Browser, rounds: number): Promise<Measurement[]> {
   const times: Record<string, number[]> = {};
   for (let round = 1; round <= rounds; round++) {
     const page = await openTab(browser, round);
@@ -92,7 +92,7 @@ async function measurePresses(browser: Browser, rounds: number): Promise<Figure[
 }
 
 /** A waiting tab draws nothing, so the frames are measured while more transfers run. */
-async function measureTable(browser: Browser): Promise<Figure[]> {
+async function measureTable(browser: Browser): Promise<Measurement[]> {
   const page = await openTab(browser, 1);
   const run = (...lines: string[]): Promise<void> =>
     page.evaluate(async (all) => {
@@ -105,7 +105,7 @@ async function measureTable(browser: Browser): Promise<Figure[]> {
     i % 2 === 0 ? 'move 1 ann bob' : 'move 1 bob ann',
   );
   await run('stop', 'try step read ann', 'try step commit');
-  const figures: Figure[] = [];
+  const figures: Measurement[] = [];
   let done = 0;
   for (const count of [200, 2000]) {
     for (; done < count; done += transfers.length) await run(...transfers, 'settle within 2m');
@@ -119,7 +119,7 @@ async function measureTable(browser: Browser): Promise<Figure[]> {
   return figures;
 }
 
-export const measureSteps = (rounds: number): Promise<Figure[]> =>
+export const measureSteps = (rounds: number): Promise<Measurement[]> =>
   inBrowser((browser) => measurePresses(browser, rounds));
 
-export const measureStepFrames = (): Promise<Figure[]> => inBrowser(measureTable);
+export const measureStepFrames = (): Promise<Measurement[]> => inBrowser(measureTable);

@@ -7,7 +7,7 @@ import { below, newRng } from '../../base/rng.ts';
 import { processorSeconds } from './bench-laptop.ts';
 import { heapsOf } from './bench-load.ts';
 import { inBrowser, PAGE_ADDRESS } from './bench-page.ts';
-import { percentile, timed, type Figure } from './figures.ts';
+import { percentile, timed, type Measurement } from './measurements.ts';
 
 const SECONDS = Number(process.env['LOOM_TRAFFIC_SECONDS'] ?? 30);
 const MINUTES = Number(process.env['LOOM_TRAFFIC_MINUTES'] ?? 10);
@@ -19,7 +19,7 @@ const CONTROLS = '.traffic-controls';
 /** Clicks are randomly timed, so that they hit every phase of the engine's work. */
 const CLICKS_APART_MS = 600;
 
-export const measureTrafficPage = (): Promise<Figure[]> =>
+export const measureTrafficPage = (): Promise<Measurement[]> =>
   inBrowser(async (browser) => {
     assert(
       SECONDS >= 0 && MINUTES >= 0,
@@ -53,7 +53,7 @@ async function scaledOut(browser: Browser, load: string): Promise<Page> {
 }
 
 /** Lets this many virtual seconds pass. */
-async function watch(browser: Browser, page: Page, seconds: number): Promise<Figure[]> {
+async function watch(browser: Browser, page: Page, seconds: number): Promise<Measurement[]> {
   const session = await browser.newBrowserCDPSession();
   const before = await processorSeconds(session);
   const from = await now(page);
@@ -74,10 +74,10 @@ async function watch(browser: Browser, page: Page, seconds: number): Promise<Fig
   ];
 }
 
-const named = (prefix: string, figures: readonly Figure[]): Figure[] =>
+const named = (prefix: string, figures: readonly Measurement[]): Measurement[] =>
   figures.map((figure) => ({ ...figure, name: `${prefix}: ${figure.name}` }));
 
-async function atTopRate(browser: Browser): Promise<Figure[]> {
+async function atTopRate(browser: Browser): Promise<Measurement[]> {
   const page = await scaledOut(browser, '200/s');
   const figures = await watch(browser, page, SECONDS);
   const controls = page.locator(CONTROLS);
@@ -118,7 +118,7 @@ function timeNextClick(controls: Element): { readonly ms: Promise<number> } {
   return { ms: time() };
 }
 
-async function afterMinutes(browser: Browser, keys: string): Promise<Figure[]> {
+async function afterMinutes(browser: Browser, keys: string): Promise<Measurement[]> {
   const page = await scaledOut(browser, `100/s --keys ${keys}`);
   await run(page, `speed ${SPEED}`);
   const figures = await watch(browser, page, MINUTES * 60);

@@ -2,12 +2,12 @@
 // uses more round trips and messages than the protocol requires.
 
 import { assert, must } from '../../base/assert.ts';
-import { clientOf } from '../../lab/client/ask.ts';
-import { startInMemory } from '../../lab/in-memory.ts';
-import type { Lab } from '../../lab/lab.ts';
+import { clientOf } from '../../lab/client/send-request.ts';
+import { startInMemory } from '../../lab/in-memory/in-memory.ts';
+import type { ClusterLab } from '../../lab/lab.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import { medians, percentile, timed, type Figure } from './figures.ts';
+import { medians, percentile, timed, type Measurement } from './measurements.ts';
 import { NO_SPLITS, QUIET_PD } from '../../storm/run/quiet-pd.ts';
 
 interface Way {
@@ -47,14 +47,14 @@ const PATIENCE: Micros = 60_000_000;
 /** Transfers per protocol in one round. */
 const TRANSFERS = 100;
 
-export const measureTxn = (rounds: number): Promise<Figure[]> =>
+export const measureTxn = (rounds: number): Promise<Measurement[]> =>
   medians(rounds, async (seed) => {
-    const figures: Figure[] = [];
+    const figures: Measurement[] = [];
     for (const way of WAYS) figures.push(...(await measureWay(way, seed)));
     return figures;
   });
 
-async function measureWay(way: Way, seed: number): Promise<Figure[]> {
+async function measureWay(way: Way, seed: number): Promise<Measurement[]> {
   const records: JournalRecord[] = [];
   const lab = await startInMemory({
     seed,
@@ -97,7 +97,7 @@ async function measureWay(way: Way, seed: number): Promise<Figure[]> {
   ];
 }
 
-async function openBank(lab: Lab, { isNear }: Way): Promise<void> {
+async function openBank(lab: ClusterLab, { isNear }: Way): Promise<void> {
   const run = async (line: string) => {
     const answer = await lab.run(line);
     if (!answer.ok) throw new Error(`${line}: ${answer.reason}`);
@@ -113,7 +113,7 @@ async function openBank(lab: Lab, { isNear }: Way): Promise<void> {
   await run('wait 1s');
 }
 
-async function transfer(lab: Lab, { mode }: Way, records: readonly JournalRecord[]) {
+async function transfer(lab: ClusterLab, { mode }: Way, records: readonly JournalRecord[]) {
   const begun = lab.conductor.now;
   const given = await lab.run(`move 1 ann bob${mode}`);
   const op = given.ok && given.kind === 'command' ? given.op : null;

@@ -2,15 +2,15 @@
 // minutes.
 
 import { RECORDS_KEPT } from '../../browser/protocol/session-types.ts';
-import type { Lab } from '../../lab/lab.ts';
-import { askedOf } from '../../lab/why-asked.ts';
+import type { ClusterLab } from '../../lab/lab.ts';
+import { queryOf } from '../../lab/explain/why-context.ts';
 import { recordsOf } from '../../projections/topics/journal/search.ts';
 import type { WhySubject } from '../../projections/explanations/why/answer/subject.ts';
 import { why } from '../../projections/explanations/why/why.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { labOf, runAll } from '../harness/drivers/lab-of.ts';
 import { subjectsOf, whyRun } from '../harness/drivers/why-runs.ts';
-import { percentile, processorMs, type Figure } from './figures.ts';
+import { percentile, processorMs, type Measurement } from './measurements.ts';
 
 /** Twenty writes a second, plus conflicting transfers. Once a minute, the leader is down for ten seconds. */
 const TRANSFERS = ['c2: move 1 amy tom pessimistic', 'c3: move 1 tom amy', 'wait 2s'];
@@ -24,17 +24,22 @@ const minute = (victim: string): string[] =>
 type Times = Record<'console' | 'page', number[]>;
 
 /** For each question, the page groups its stored records by type, so that time is included. */
-function ask(lab: Lab, kept: readonly JournalRecord[], subject: WhySubject, times: Times): void {
+function ask(
+  lab: ClusterLab,
+  kept: readonly JournalRecord[],
+  subject: WhySubject,
+  times: Times,
+): void {
   const { world, journal, conductor } = lab;
   const began = processorMs();
-  why(askedOf(world, journal, conductor.now), subject);
+  why(queryOf(world, journal, conductor.now), subject);
   const between = processorMs();
   why({ world, records: recordsOf(kept.slice()), now: conductor.now, violations: [] }, subject);
   times.console.push(between - began);
   times.page.push(processorMs() - between);
 }
 
-const spread = (name: string, times: Times): Figure[] =>
+const spread = (name: string, times: Times): Measurement[] =>
   Object.entries(times).flatMap(([asker, list]) =>
     [50, 95, 99].map((p) => ({
       name: `${name} (${list.length}), ${asker}, p${p}`,
@@ -43,7 +48,7 @@ const spread = (name: string, times: Times): Figure[] =>
     })),
   );
 
-async function inRandomRuns(runs: number): Promise<Figure[]> {
+async function inRandomRuns(runs: number): Promise<Measurement[]> {
   const times: Times = { console: [], page: [] };
   for (let seed = 1; seed <= runs; seed++)
     for await (const { lab, records, isOver } of whyRun(seed))
@@ -51,7 +56,7 @@ async function inRandomRuns(runs: number): Promise<Figure[]> {
   return spread('every subject of random runs', times);
 }
 
-async function afterBusyMinutes(): Promise<Figure[]> {
+async function afterBusyMinutes(): Promise<Measurement[]> {
   let kept: JournalRecord[] = [];
   const lab = await labOf(7, { clients: 3 }, (records) => {
     if (kept.length > RECORDS_KEPT * 1.25) kept = kept.slice(-RECORDS_KEPT);
@@ -72,7 +77,7 @@ async function afterBusyMinutes(): Promise<Figure[]> {
   ];
 }
 
-export const measureWhy = async (rounds: number): Promise<Figure[]> => [
+export const measureWhy = async (rounds: number): Promise<Measurement[]> => [
   ...(await inRandomRuns(4 * rounds)),
   ...(await afterBusyMinutes()),
 ];

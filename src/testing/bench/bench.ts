@@ -23,11 +23,11 @@ import { measureRules } from './bench-rules.ts';
 import { measureSchedules } from './bench-schedules.ts';
 import { measureStepFrames, measureSteps } from './bench-steps.ts';
 import { measureWhy } from './bench-why.ts';
-import type { Figure } from './figures.ts';
+import type { Measurement } from './measurements.ts';
 import { runProgram, say, wholeNumber } from '../../cli/program.ts';
 import { ExitError } from '../../cli/exit-error.ts';
 
-const PARTS: Readonly<Record<string, (rounds: number) => Promise<Figure[]>>> = {
+const PARTS: Readonly<Record<string, (rounds: number) => Promise<Measurement[]>>> = {
   core: measureRaft,
   cluster: measureCluster,
   page: measurePage,
@@ -98,7 +98,7 @@ const USAGE = `npm run bench [-- PART …] [--rounds N] [--json FILE]
   --json FILE   write the figures to FILE
 `;
 
-function printTable(figures: readonly Figure[]): void {
+function printTable(figures: readonly Measurement[]): void {
   const width = Math.max(...figures.map(({ name }) => name.length));
   for (const { name, value, unit } of figures) {
     const short = value >= 100 ? Math.round(value) : Number(value.toPrecision(3));
@@ -122,7 +122,7 @@ await runProgram(USAGE, async (args) => {
     );
   const machine = `Node ${process.versions.node}, ${cpus().length} × ${cpus()[0]?.model.trim() ?? 'unknown'}`;
   say(`${machine}, medians of ${rounds} rounds`);
-  const figures: Figure[] = [];
+  const figures: Measurement[] = [];
   let missed = 0;
   for (const part of parts) {
     try {

@@ -6,9 +6,9 @@ import { readExperiment } from '../../experiments/experiment-file.ts';
 import { THIS_THREAD } from '../../experiments/jobs.ts';
 import { runExperiment } from '../../experiments/run-experiment.ts';
 import type * as Library from '../../package/library.ts';
-import { timed } from './figures.ts';
+import { timed } from './measurements.ts';
 
-export interface Turn {
+export interface BenchTurn {
   /** The URL of a library bundle, or null to play the runs as an experiment. */
   readonly library: string | null;
   readonly seeds: number;
@@ -69,7 +69,7 @@ function liveBytes(): number {
   return process.memoryUsage().heapUsed;
 }
 
-async function play({ library, seeds, isWeighed = false }: Turn): Promise<TurnCost> {
+async function play({ library, seeds, isWeighed = false }: BenchTurn): Promise<TurnCost> {
   const before = isWeighed ? liveBytes() : 0;
   let results: unknown[] = [];
   const { thread } = await timed(async () => {
@@ -84,4 +84,4 @@ async function play({ library, seeds, isWeighed = false }: Turn): Promise<TurnCo
   return { seconds, bytes: { kept: (after - before) / results.length, row } };
 }
 
-process.on('message', (turn: Turn) => void play(turn).then((cost) => process.send?.(cost)));
+process.on('message', (turn: BenchTurn) => void play(turn).then((cost) => process.send?.(cost)));

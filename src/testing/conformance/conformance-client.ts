@@ -6,7 +6,7 @@ import type { ClientOutcome, ClientRequest, ClientResult } from '../../tikv/clie
 import { storeNode, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { encodeKey } from '../../tikv/mvcc/key.ts';
 import type { TikvEvent } from '../../tikv/node/event.ts';
-import type { Message } from '../../tikv/node/message.ts';
+import type { NodeMessage } from '../../tikv/node/message.ts';
 import { firstRegion } from '../../tikv/raftstore/bootstrap.ts';
 import { regionHolds, type Region } from '../../tikv/raftstore/region.ts';
 import type { TxnKvResponse } from '../../tikv/txn/message.ts';
@@ -88,7 +88,7 @@ export class TxnCluster {
     const cluster = await TestCluster.start({ stores, clients: this.#clients, settings: SETTINGS });
     for (const [rule, text] of ANSWERS) await cluster.writeRule(rule, text);
     cluster.listen = (node, event) => this.#hear(node, event);
-    for (const { node, event } of cluster.told) this.#hear(node, event);
+    for (const { node, event } of cluster.emitted) this.#hear(node, event);
     cluster.lose = (from, to, message) => this.#disturbs('lose', from, to, message);
     cluster.holdBack = (from, to, message) => this.#disturbs('hold', from, to, message);
     cluster.watch = (_from, to, message) => {
@@ -229,7 +229,7 @@ export class TxnCluster {
     this.#disturbances.push({ client: `c${client}`, how, calls, key });
   }
 
-  #disturbs(how: 'hold' | 'lose', from: NodeId, to: NodeId, message: Message): boolean {
+  #disturbs(how: 'hold' | 'lose', from: NodeId, to: NodeId, message: NodeMessage): boolean {
     if (message.type === 'txn-response')
       return how === 'lose' && this.#muted.delete(`${to} ${message.id}`);
     if (message.type !== 'txn-request') return false;

@@ -22,7 +22,7 @@ import { WRITTEN } from './written-answers.ts';
 type Case = any;
 
 /** An error in the form that the cases expect: thrown, with TiKV's error name and fields. */
-class Refused extends Error {
+class CaseError extends Error {
   readonly kind: string;
   readonly fields: object;
 
@@ -53,7 +53,7 @@ export class TxnStore {
 
   #ask(request: TxnRequest): Case {
     const response: TxnResponse = this.#store.execute(request).response;
-    if (response.type === 'refused') throw new Refused(response.errors[0] as TxnError);
+    if (response.type === 'refused') throw new CaseError(response.errors[0] as TxnError);
     return response;
   }
 

@@ -2,7 +2,7 @@
 // so each test gets a new page without compiling it again.
 
 import { join } from 'node:path';
-import { cache, root } from '../../scripts/house.mjs';
+import { cache, root } from '../../scripts/project.mjs';
 import { buildIfStale } from '../../scripts/sources.mjs';
 
 const FOLDER = join(cache, 'dom');

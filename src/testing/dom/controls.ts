@@ -13,7 +13,7 @@ const BLOCK = { getPropertyValue: (name: string) => (name === 'display' ? 'block
 
 const spaced = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
 
-export const nameOf = (element: Element): string =>
+export const accessibleName = (element: Element): string =>
   spaced(computeAccessibleName(element, { getComputedStyle: () => BLOCK as CSSStyleDeclaration }));
 
 function rawText(node: Node): string {
@@ -36,7 +36,9 @@ export function allNamed(scope: Element, name: Name, role?: string): HTMLElement
   const found = shownIn(scope, NAMED)
     .filter((element) => role === undefined || getRole(element) === role)
     .filter((element) =>
-      typeof name === 'string' ? nameOf(element) === name : name.test(nameOf(element)),
+      typeof name === 'string'
+        ? accessibleName(element) === name
+        : name.test(accessibleName(element)),
     );
   const controls = found.filter((element) => element.matches(CONTROLS));
   return role === undefined && controls.length > 0 ? controls : found;
@@ -45,6 +47,9 @@ export function allNamed(scope: Element, name: Name, role?: string): HTMLElement
 /** Lists the role and name of every element that a test could query. */
 export const outlineOf = (scope: Element): string =>
   shownIn(scope, NAMED)
-    .filter((element) => nameOf(element) !== '')
-    .map((element) => `${getRole(element) ?? element.localName}: ${nameOf(element).slice(0, 100)}`)
+    .filter((element) => accessibleName(element) !== '')
+    .map(
+      (element) =>
+        `${getRole(element) ?? element.localName}: ${accessibleName(element).slice(0, 100)}`,
+    )
     .join('\n');

@@ -11,10 +11,10 @@ import type * as pageEntry from './page-entry.ts';
 export type PageEntry = typeof pageEntry;
 
 /** An element, or its accessible name. */
-export type Target = Name | Element;
+export type ElementRef = Name | Element;
 
-export interface Where {
-  readonly within?: Target;
+export interface FindOptions {
+  readonly within?: ElementRef;
   readonly role?: string;
 }
 
@@ -53,16 +53,16 @@ export class DomPage {
     return this.window.lab;
   }
 
-  all(name: Name, { within = this.document.body, role }: Where = {}): HTMLElement[] {
+  all(name: Name, { within = this.document.body, role }: FindOptions = {}): HTMLElement[] {
     return allNamed(this.find(within), name, role);
   }
 
-  has(name: Name, where?: Where): boolean {
+  has(name: Name, where?: FindOptions): boolean {
     return this.all(name, where).length > 0;
   }
 
   /** Fails unless exactly one element has this name. */
-  find(target: Target, where: Where = {}): HTMLElement {
+  find(target: ElementRef, where: FindOptions = {}): HTMLElement {
     if (typeof target !== 'string' && !(target instanceof RegExp)) return target as HTMLElement;
     const found = this.all(target, where);
     if (found.length === 1) return found[0]!;
@@ -76,16 +76,16 @@ export class DomPage {
     return element;
   }
 
-  text(target: Target = this.document.body, where?: Where): string {
+  text(target: ElementRef = this.document.body, where?: FindOptions): string {
     return textOf(this.find(target, where));
   }
 
   /** The text of each match of a CSS selector. */
-  texts(selector: string, within: Target = this.document.body): string[] {
+  texts(selector: string, within: ElementRef = this.document.body): string[] {
     return Array.from(this.find(within).querySelectorAll(selector), textOf);
   }
 
-  outline(within: Target = this.document.body): string {
+  outline(within: ElementRef = this.document.body): string {
     return outlineOf(this.find(within));
   }
 
@@ -100,18 +100,18 @@ export class DomPage {
     return this.window.navigator.clipboard.readText();
   }
 
-  async click(target: Target, where?: Where): Promise<void> {
+  async click(target: ElementRef, where?: FindOptions): Promise<void> {
     await this.user.click(this.find(target, where));
     await this.settle();
   }
 
-  async hover(target: Target, where?: Where): Promise<void> {
+  async hover(target: ElementRef, where?: FindOptions): Promise<void> {
     await this.user.hover(this.find(target, where));
     await this.settle();
   }
 
   /** Presses at the first point, moves through the others, and releases. Every element's top left corner is at 0, 0. */
-  async drag(element: Target, ...points: [x: number, y: number][]): Promise<void> {
+  async drag(element: ElementRef, ...points: [x: number, y: number][]): Promise<void> {
     const target = this.find(element);
     for (const [index, [clientX, clientY]] of points.entries()) {
       const place = { target, coords: { clientX, clientY } };
@@ -129,7 +129,7 @@ export class DomPage {
   }
 
   /** Sets a text field or a slider, or chooses an option by its value or text. */
-  async fill(target: Target, value: string, where?: Where): Promise<void> {
+  async fill(target: ElementRef, value: string, where?: FindOptions): Promise<void> {
     const field = this.find(target, where);
     if (field.localName === 'select') await this.user.selectOptions(field, value);
     else {
@@ -153,7 +153,7 @@ export class DomPage {
   /** Fails if the page leaves the files to the browser, which would show them in place of Loom. */
   async dropFiles(
     contents: Record<string, BlobPart>,
-    on: Target = this.document.body,
+    on: ElementRef = this.document.body,
   ): Promise<void> {
     const files = filesOf(contents);
     const items = files.map((file) => ({ webkitGetAsEntry: () => null, getAsFile: () => file }));

@@ -8,7 +8,7 @@ import { fakeLocks } from '../harness/fakes/fake-locks.ts';
 import { addMissingFeatures } from './missing-features.ts';
 
 /** The browser state that survives a reload. */
-export interface Profile {
+export interface BrowserProfile {
   readonly localStorage: Record<string, string>;
   readonly sessionStorage: Record<string, string>;
   readonly indexedDB: IDBFactory;
@@ -29,7 +29,7 @@ export interface FakeWindow {
 /** Node's own classes can be streamed and sent to a port, and those of happy-dom cannot. */
 const FROM_NODE = { Blob, File, Response, URL, MessagePort, DOMException, structuredClone };
 
-export function fakeWindow(url: string, size: Size, profile: Profile): FakeWindow {
+export function fakeWindow(url: string, size: Size, profile: BrowserProfile): FakeWindow {
   const happy = new GlobalWindow({
     url,
     ...size,

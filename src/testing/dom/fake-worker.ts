@@ -1,7 +1,7 @@
 // Replaces start-worker.ts in the DOM tests' bundle. It runs the real conductor, but on the test's own thread.
 
 import { serveConductor } from '../../browser/worker/conductor-service.ts';
-import type { Up } from '../../browser/worker/conductor-thread.ts';
+import type { ConductorGreeting } from '../../browser/worker/conductor-thread.ts';
 
 type FakeWorker = Pick<
   MessagePort & Worker,
@@ -10,7 +10,7 @@ type FakeWorker = Pick<
 
 export function startConductorWorker(): FakeWorker {
   const { port1, port2 } = new MessageChannel();
-  port1.postMessage({ alive: 'no lock' } satisfies Up);
+  port1.postMessage({ alive: 'no lock' } satisfies ConductorGreeting);
   serveConductor(port1, {
     loom: __VERSION__,
     build: __BUILD_ID__,

@@ -9,9 +9,9 @@ import { below, newRng, type Rng } from '../../base/rng.ts';
 import type { Size } from '../../ui/components/use-size.ts';
 import { PAGE_SCRIPT } from './bundle-page.ts';
 import { DomPage, type PageEntry } from './dom-page.ts';
-import { fakeWindow, type FakeWindow, type Profile } from './fake-window.ts';
+import { fakeWindow, type FakeWindow, type BrowserProfile } from './fake-window.ts';
 
-export interface PageOptions {
+export interface OpenPageOptions {
   readonly size?: Size;
   /** Defaults to the storage of a user who has reached the workbench. Pass `{}` for a new user. */
   readonly localStorage?: Record<string, string>;
@@ -25,7 +25,11 @@ export const PHONE: Size = { width: 390, height: 760 };
 /** Opens an address such as `?seed=1` with time stopped. The page closes when the test ends. */
 export function openPage(
   address: string,
-  { size = DESKTOP, localStorage = { 'loom.tools': '{"all":true}' }, prepare }: PageOptions = {},
+  {
+    size = DESKTOP,
+    localStorage = { 'loom.tools': '{"all":true}' },
+    prepare,
+  }: OpenPageOptions = {},
 ): Promise<DomPage> {
   const url = new URL(address, 'https://loom.example/');
   url.search += `${url.search === '' ? '' : '&'}host=one`;
@@ -44,7 +48,7 @@ export async function reload(page: DomPage): Promise<DomPage> {
   window.dispatchEvent(new window.Event('pagehide'));
   await page.settle();
   const { href } = window.location;
-  const profile: Profile = {
+  const profile: BrowserProfile = {
     localStorage: Object.fromEntries(Object.entries(window.localStorage)),
     sessionStorage: Object.fromEntries(Object.entries(window.sessionStorage)),
     indexedDB: window.indexedDB,
@@ -57,8 +61,8 @@ export async function reload(page: DomPage): Promise<DomPage> {
 async function load(
   url: string,
   size: Size,
-  profile: Profile,
-  prepare?: PageOptions['prepare'],
+  profile: BrowserProfile,
+  prepare?: OpenPageOptions['prepare'],
 ): Promise<DomPage> {
   const fake = fakeWindow(url, size, profile);
   seedCrypto(fake.window);

@@ -11,7 +11,7 @@ import { runExperiment } from '../../package/library.ts';
 import { playScene } from '../../scenes/play-scene.ts';
 import { runTrial } from '../../scenes/range-or-hash.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
-import { readSceneText } from '../../scenes/scene-text.ts';
+import { readSceneText } from '../../scenes/scene-yaml.ts';
 import { readSchedule } from '../../schedules/notation/read-schedule.ts';
 import { SMALL_EXPERIMENT } from '../fixtures/experiment-fields.ts';
 import { challengesNamed, graded, markerOf } from '../fixtures/graded.ts';
@@ -181,9 +181,9 @@ export const AUTHORED: Trials = {
       for (const [name, value] of Object.entries(pageGlobals())) vi.stubGlobal(name, value);
       onTestFinished(() => void vi.unstubAllGlobals());
       vi.resetModules();
-      const { keepScene } = await import('../../ui/state/library/own-scenes.ts');
+      const { storeScene } = await import('../../ui/state/library/custom-scenes.ts');
       const { noticesNow } = await import('../../ui/platform/notices.ts');
-      for (const id of keys(n)) keepScene(sceneWith({ id }));
+      for (const id of keys(n)) storeScene(sceneWith({ id }));
       return noticesNow()[0]?.text ?? null;
     },
   },

@@ -9,10 +9,10 @@ import { onTestFinished } from 'vitest';
 import { assignmentIn } from '../../cli/course.ts';
 import { readBytes } from '../../cli/read-file.ts';
 import { assignmentFragment, writeAssignmentLink } from '../../grading/assignment-link.ts';
-import { fullRoom, readZip } from '../../grading/files/archive.ts';
+import { newUnzipBudget, readZip } from '../../grading/files/archive.ts';
 import { collect } from '../../grading/files/collect.ts';
 import { writeBody } from '../../lab/recording/link-body.ts';
-import { readLink, writeLink, type Moment } from '../../lab/recording/moment-link.ts';
+import { readLink, writeLink, type LinkedMoment } from '../../lab/recording/moment-link.ts';
 import { sceneFragment, writeSceneLink } from '../../scenes/scene-link.ts';
 import { recordingOfScript } from '../../scenes/script-recording.ts';
 import { assignmentWith } from '../fixtures/class.ts';
@@ -33,7 +33,7 @@ const script =
     refusalOf(await recordingOfScript(text(size)));
 
 function unpack(files: Record<string, Uint8Array>): string | null {
-  const read = readZip(zipSync(files, { level: 0 }), fullRoom());
+  const read = readZip(zipSync(files, { level: 0 }), newUnzipBudget());
   return read.ok ? null : read.reason();
 }
 
@@ -82,7 +82,7 @@ async function fitted<T>(
   throw new Error('No link has this length.');
 }
 
-async function momentWith(filling: string): Promise<Moment> {
+async function momentWith(filling: string): Promise<LinkedMoment> {
   const lab = await labOf();
   await runAll(
     lab,
@@ -91,7 +91,7 @@ async function momentWith(filling: string): Promise<Moment> {
   return { recording: lab.conductor.recording(), hash: lab.hash(), build: 'test' };
 }
 
-function anyLink(moment: Moment): string {
+function anyLink(moment: LinkedMoment): string {
   const made = writeLink(moment, Infinity);
   return made.ok ? made.fragment : '';
 }

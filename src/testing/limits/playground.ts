@@ -7,11 +7,11 @@ import { PlaygroundSegments } from '../../cli/playground-segments.ts';
 import { sizeOf } from '../../cli/playground/command-size.ts';
 import { asOnlyField } from '../../cli/playground/wire/codec.ts';
 import { composeTs } from '../../tikv/mvcc/timestamp.ts';
-import type { Route } from '../playground/door-client.ts';
+import type { StoreRoute } from '../playground/grpc-test-client.ts';
 import { testPlayground, type TestPlayground } from '../playground/test-playground.ts';
 import { keys, rejectionOf, times, type Trial, type Trials } from './trial.ts';
 
-type Running = TestPlayground & { readonly route: Route };
+type Running = TestPlayground & { readonly route: StoreRoute };
 
 /** A playground prints each refusal in its terminal. */
 const served =

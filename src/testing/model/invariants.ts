@@ -5,17 +5,17 @@ import { MvccReader } from '../../tikv/mvcc/reader.ts';
 import type { WriteAt } from '../../tikv/mvcc/reader.ts';
 import type { Lock } from '../../tikv/mvcc/lock.ts';
 import { isProtected } from '../../tikv/mvcc/write.ts';
-import type { Move } from './moves.ts';
+import type { ModelMove } from './moves.ts';
 import { lettersOf } from './plan.ts';
-import type { Profile, TxnPlan } from './plan.ts';
+import type { ModelProfile, TxnPlan } from './plan.ts';
 import { locksUpTo, settleLock } from './settle.ts';
 import { KEYS, oncePerPart } from './state.ts';
-import type { Past, State } from './state.ts';
+import type { ModelHistory, ModelState } from './state.ts';
 
 const ALL_KEYS = lettersOf(KEYS);
 
 /** A violated invariant, with a description. */
-export interface Breach {
+export interface ModelViolation {
   readonly invariant: string;
   readonly what: string;
 }
@@ -26,9 +26,9 @@ interface Stored {
   readonly writes: readonly WriteAt[];
 }
 
-const storedIn = (state: State): readonly Stored[] => decoded(state.engine);
+const storedIn = (state: ModelState): readonly Stored[] => decoded(state.engine);
 
-const decoded = oncePerPart((engine: State['engine']): readonly Stored[] => {
+const decoded = oncePerPart((engine: ModelState['engine']): readonly Stored[] => {
   const reader = new MvccReader(engine);
   return ALL_KEYS.map((key) => ({
     key,
@@ -38,7 +38,7 @@ const decoded = oncePerPart((engine: State['engine']): readonly Stored[] => {
 });
 
 /** Returns the state with its history brought up to date. */
-export function remember(state: State): State {
+export function remember(state: ModelState): ModelState {
   const commits = [...state.past.commits];
   const rollbacks = [...state.past.rollbacks];
   let { asyncMin } = state.past;
@@ -70,25 +70,25 @@ export function remember(state: State): State {
 }
 
 /** Returns the first invariant that a step violates, or null if all hold. */
-export function breachOf(
-  before: State,
-  now: State,
-  at: { readonly profile: Profile; readonly move: Move },
-): Breach | null {
+export function violationOf(
+  before: ModelState,
+  now: ModelState,
+  at: { readonly profile: ModelProfile; readonly move: ModelMove },
+): ModelViolation | null {
   if (now.mismatch !== null) return { invariant: 'paper', what: now.mismatch };
   return (
     breachOfStep(storedIn(before), storedIn(now), at) ??
-    breachOfOutcomes(now, at.profile) ??
-    breachOfReads(now, at.move.verb === 'read' ? 'M9' : 'M10') ??
-    breachOfEnd(now, at.profile)
+    checkOutcomes(now, at.profile) ??
+    checkReads(now, at.move.verb === 'read' ? 'M9' : 'M10') ??
+    checkEnd(now, at.profile)
   );
 }
 
 function breachOfStep(
   before: readonly Stored[],
   now: readonly Stored[],
-  { move }: { readonly move: Move },
-): Breach | null {
+  { move }: { readonly move: ModelMove },
+): ModelViolation | null {
   for (const [i, old] of before.entries()) {
     const { key, lock, writes } = now[i] as Stored;
     if (old.lock !== null && old.lock.startTs !== lock?.startTs) {
@@ -142,7 +142,7 @@ const isCollapsible = ({ write }: WriteAt): boolean =>
   write.type === 'Rollback' && !isProtected(write);
 
 /** M3 to M6, M8 and M12: a transaction has the same outcome and commit timestamp on every key. */
-function breachOfOutcomes(state: State, profile: Profile): Breach | null {
+function checkOutcomes(state: ModelState, profile: ModelProfile): ModelViolation | null {
   const { commits, rollbacks, asyncMin } = state.past;
   for (const commit of commits) {
     const { key, startTs, commitTs } = commit;
@@ -177,11 +177,11 @@ function breachOfOutcomes(state: State, profile: Profile): Breach | null {
       }
     }
   }
-  return breachOfOrder(state, profile);
+  return checkOrder(state, profile);
 }
 
 /** M8: a transaction that overwrites a version has seen it, or has locked it if it is pessimistic. */
-function breachOfOrder(state: State, profile: Profile): Breach | null {
+function checkOrder(state: ModelState, profile: ModelProfile): ModelViolation | null {
   for (const key of ALL_KEYS) {
     const versions = state.past.commits.filter((one) => one.key === key && one.type !== 'Lock');
     for (const [i, version] of versions.entries()) {
@@ -198,17 +198,17 @@ function breachOfOrder(state: State, profile: Profile): Breach | null {
   return null;
 }
 
-function planOfTxn(state: State, profile: Profile, startTs: number): TxnPlan | undefined {
+function planOfTxn(state: ModelState, profile: ModelProfile, startTs: number): TxnPlan | undefined {
   return profile.plans[state.clients.findIndex((client) => client.startTs === startTs)];
 }
 
-function visibleAt(past: Past, key: string, ts: number) {
+function visibleAt(past: ModelHistory, key: string, ts: number) {
   const data = past.commits.filter((one) => one.key === key && one.type !== 'Lock');
   return data.findLast(({ commitTs }) => commitTs <= ts) ?? null;
 }
 
 /** Every read result is correct (M9), and remains correct (M10). */
-function breachOfReads(state: State, invariant: 'M9' | 'M10'): Breach | null {
+function checkReads(state: ModelState, invariant: 'M9' | 'M10'): ModelViolation | null {
   for (const { client, key, ts, value } of state.past.reads) {
     const visible = visibleAt(state.past, key, ts);
     if ((visible?.value ?? null) === value) continue;
@@ -219,7 +219,7 @@ function breachOfReads(state: State, invariant: 'M9' | 'M10'): Breach | null {
 }
 
 /** M13, M14 and recoverability: if every client died now, the next one could resolve everything. */
-function breachOfEnd(state: State, profile: Profile): Breach | null {
+function checkEnd(state: ModelState, profile: ModelProfile): ModelViolation | null {
   let settled = state;
   for (let rounds = 0; ; rounds++) {
     const [lock] = locksUpTo(settled, profile, Number.MAX_SAFE_INTEGER);
@@ -230,7 +230,7 @@ function breachOfEnd(state: State, profile: Profile): Breach | null {
     settled = settleLock(settled, profile, lock);
   }
   settled = remember(settled);
-  const outcome = breachOfOutcomes(settled, profile) ?? breachOfReads(settled, 'M10');
+  const outcome = checkOutcomes(settled, profile) ?? checkReads(settled, 'M10');
   if (outcome !== null) return outcome;
   for (const [i, client] of settled.clients.entries()) {
     const plan = profile.plans[i] as TxnPlan;
@@ -247,11 +247,11 @@ function breachOfEnd(state: State, profile: Profile): Breach | null {
       return { invariant: 'atomicity', what: `t${i + 1} is committed on ${written.join('')} only` };
     }
   }
-  return breachOfCollection(settled);
+  return checkCollection(settled);
 }
 
 /** M14: garbage collection does not change the result of reads at or above the safe point. */
-function breachOfCollection(state: State): Breach | null {
+function checkCollection(state: ModelState): ModelViolation | null {
   const { safePoint } = state.past;
   if (safePoint === 0) return null;
   const reader = new MvccReader(state.engine);
@@ -271,7 +271,7 @@ function breachOfCollection(state: State): Breach | null {
  * Whether two committed transactions each read what the other overwrote. Snapshot isolation allows this, so it is only
  * counted.
  */
-export function isWriteSkew(state: State, profile: Profile): boolean {
+export function isWriteSkew(state: ModelState, profile: ModelProfile): boolean {
   const done = profile.plans.flatMap((plan, i) => {
     const client = state.clients[i];
     return client?.told === true ? [{ plan, client }] : [];

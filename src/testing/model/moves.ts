@@ -10,12 +10,12 @@ import {
   resolvedBeforeGc,
 } from '../../tikv/txn/protocol-rules.ts';
 import { lettersOf } from './plan.ts';
-import type { Profile, TxnPlan } from './plan.ts';
+import type { ModelProfile, TxnPlan } from './plan.ts';
 import { locksUpTo } from './settle.ts';
-import type { Client, Met, State } from './state.ts';
+import type { ModelClient, ModelBlocker, ModelState } from './state.ts';
 
 /** One step by a client, or by the garbage collector if `client` is −1. */
-export interface Move {
+export interface ModelMove {
   readonly client: number;
   readonly verb:
     | 'begin'
@@ -37,20 +37,20 @@ export interface Move {
   readonly key: string;
 }
 
-export const nameOf = ({ client, verb, key }: Move): string =>
+export const moveName = ({ client, verb, key }: ModelMove): string =>
   `${client < 0 ? 'gc' : `t${client + 1}`} ${verb}${key === '' ? '' : ` ${key}`}`;
 
-export const planOf = (profile: Profile, client: number) => profile.plans[client] as TxnPlan;
+export const planOf = (profile: ModelProfile, client: number) => profile.plans[client] as TxnPlan;
 
 /** Returns every step that could happen next. */
-export function movesOf(state: State, profile: Profile): Move[] {
+export function movesOf(state: ModelState, profile: ModelProfile): ModelMove[] {
   const moves = state.clients.flatMap((client, i) => clientMoves(profile, client, i));
   return profile.gc === true ? [...moves, ...collectorMoves(state, profile)] : moves;
 }
 
-function clientMoves(profile: Profile, client: Client, i: number): Move[] {
+function clientMoves(profile: ModelProfile, client: ModelClient, i: number): ModelMove[] {
   const plan = planOf(profile, i);
-  const move = (verb: Move['verb'], key = ''): Move => ({ client: i, verb, key });
+  const move = (verb: ModelMove['verb'], key = ''): ModelMove => ({ client: i, verb, key });
   const late = profile.late === true ? without(plan.writes, client.sent) : '';
   switch (client.phase) {
     case 'dead':
@@ -71,10 +71,13 @@ function clientMoves(profile: Profile, client: Client, i: number): Move[] {
 }
 
 function planMoves(
-  profile: Profile,
-  client: Client,
-  at: { readonly plan: TxnPlan; readonly move: (verb: Move['verb'], key?: string) => Move },
-): Move[] {
+  profile: ModelProfile,
+  client: ModelClient,
+  at: {
+    readonly plan: TxnPlan;
+    readonly move: (verb: ModelMove['verb'], key?: string) => ModelMove;
+  },
+): ModelMove[] {
   const { plan, move } = at;
   const broken = profile.broken ?? [];
   const unread = lettersOf(plan.reads).find((key) => !(key in client.reads));
@@ -82,7 +85,7 @@ function planMoves(
   const unlocked = plan.kind === 'pessimistic' ? without(plan.writes, client.locked) : '';
   if (unlocked !== '') return [move('lock', unlocked[0])];
   const missing = without(plan.writes, client.prewritten);
-  const moves: Move[] = [];
+  const moves: ModelMove[] = [];
   if (plan.kind === 'one-phase' && missing !== '') return [move('prewrite', plan.writes)];
   for (const key of lettersOf(missing)) moves.push(move('prewrite', key));
   const keys = plan.writes.length;
@@ -102,10 +105,10 @@ function planMoves(
 }
 
 function settlingMoves(
-  profile: Profile,
-  met: Met,
-  move: (verb: Move['verb'], key?: string) => Move,
-): Move[] {
+  profile: ModelProfile,
+  met: ModelBlocker,
+  move: (verb: ModelMove['verb'], key?: string) => ModelMove,
+): ModelMove[] {
   if (met.decided !== null) return lettersOf(met.toResolve).map((key) => move('resolve', key));
   const moves = [move('check'), move('check-expired')];
   if (met.secondaries !== null) moves.push(move('check-secondaries'));
@@ -114,7 +117,7 @@ function settlingMoves(
   return moves;
 }
 
-const activeSince = (state: State): number | null => {
+const activeSince = (state: ModelState): number | null => {
   const starts = state.clients
     .filter(({ phase, startTs }) => phase === 'active' && startTs > 0)
     .map(({ startTs }) => startTs);
@@ -122,15 +125,15 @@ const activeSince = (state: State): number | null => {
 };
 
 /** Returns the latest GC safe point that `safePointBehindReaders` allows, or 0 if there is none. */
-export function safePointOf(state: State, broken: readonly string[]): number {
+export function safePointOf(state: ModelState, broken: readonly string[]): number {
   const oldest = activeSince(state);
   const facts = { safePoint: state.tso, oldestReader: oldest };
   if (oldest === null || decide(safePointBehindReaders, facts, broken).holds) return state.tso;
   return oldest - 1;
 }
 
-function collectorMoves(state: State, profile: Profile): Move[] {
-  const move = (verb: Move['verb']): Move => ({ client: -1, verb, key: '' });
+function collectorMoves(state: ModelState, profile: ModelProfile): ModelMove[] {
+  const move = (verb: ModelMove['verb']): ModelMove => ({ client: -1, verb, key: '' });
   const broken = profile.broken ?? [];
   if (state.gc === null) {
     return safePointOf(state, broken) > 0 ? [move('choose-safe-point')] : [];

@@ -4,17 +4,17 @@
 export const lettersOf = (keys: string): string[] => keys.split('');
 
 /** How a transaction locks and commits. A reader writes nothing. */
-export type Kind = 'reader' | 'two-phase' | 'async' | 'one-phase' | 'pessimistic';
+export type TxnPlanKind = 'reader' | 'two-phase' | 'async' | 'one-phase' | 'pessimistic';
 
 export interface TxnPlan {
-  readonly kind: Kind;
+  readonly kind: TxnPlanKind;
   /** The keys to read at start_ts, in order. */
   readonly reads: string;
   /** The keys to write, one letter each, with the primary first. Each value is what the client read, followed by its name. */
   readonly writes: string;
 }
 
-export interface Profile {
+export interface ModelProfile {
   readonly name: string;
   readonly plans: readonly TxnPlan[];
   /** Locks carry a min_commit_ts that readers may push. */
@@ -33,7 +33,7 @@ export interface Profile {
 }
 
 const reader = (reads: string): TxnPlan => ({ kind: 'reader', reads, writes: '' });
-const writer = (writes: string, reads = '', kind: Kind = 'two-phase'): TxnPlan => ({
+const writer = (writes: string, reads = '', kind: TxnPlanKind = 'two-phase'): TxnPlan => ({
   kind,
   reads,
   writes,
@@ -42,15 +42,15 @@ const writer = (writes: string, reads = '', kind: Kind = 'two-phase'): TxnPlan =
 const smallRun = (
   name: string,
   plans: readonly TxnPlan[],
-  more: Partial<Profile> = {},
-): Profile => ({ name, plans, ...more });
+  more: Partial<ModelProfile> = {},
+): ModelProfile => ({ name, plans, ...more });
 
 /** The model of the Percolator paper must give the same answers, even if prewrites arrive late. */
 const PAPER = { naive: true, late: true } as const;
 const COLLECTED = { gc: true, deaths: true } as const;
 
 /** Profiles that are small enough for every test run. */
-export const SMALL: readonly Profile[] = [
+export const SMALL: readonly ModelProfile[] = [
   smallRun('paper: two writers', [writer('ab'), writer('ba')], PAPER),
   smallRun('paper: writer and reader', [writer('ab'), reader('ba')], PAPER),
   smallRun('paper: two that read and write one key', [writer('a', 'a'), writer('a', 'a')], PAPER),
@@ -71,7 +71,7 @@ export const SMALL: readonly Profile[] = [
 ];
 
 /** Profiles for the script: three transactions on two keys, explored fully or up to the limit on states. */
-export const LARGE: readonly Profile[] = [
+export const LARGE: readonly ModelProfile[] = [
   smallRun(
     'paper: two writers and a reader',
     [writer('ab'), writer('b', 'b'), reader('ab')],
@@ -100,7 +100,7 @@ export const LARGE: readonly Profile[] = [
 ];
 
 /** For each mutation, the invariants that may break first, and a profile that detects it. */
-export const MUTATED: readonly (readonly [string, readonly string[], Profile])[] = [
+export const MUTATED: readonly (readonly [string, readonly string[], ModelProfile])[] = [
   [
     'mut:M19',
     ['M8'],

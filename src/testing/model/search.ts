@@ -1,15 +1,15 @@
 // Explores every order of moves breadth first, so that the first violation found has a shortest trace.
 
-import { breachOf, isWriteSkew, remember } from './invariants.ts';
-import type { Breach } from './invariants.ts';
-import { movesOf, nameOf } from './moves.ts';
-import type { Move } from './moves.ts';
-import type { Profile } from './plan.ts';
+import { violationOf, isWriteSkew, remember } from './invariants.ts';
+import type { ModelViolation } from './invariants.ts';
+import { movesOf, moveName } from './moves.ts';
+import type { ModelMove } from './moves.ts';
+import type { ModelProfile } from './plan.ts';
 import { initialState, keyOfState } from './state.ts';
-import type { State } from './state.ts';
-import { after } from './steps.ts';
+import type { ModelState } from './state.ts';
+import { applyMove } from './steps.ts';
 
-export interface Found {
+export interface ModelSearchResult {
   readonly states: number;
   readonly steps: number;
   /** The number of terminal states. */
@@ -20,16 +20,19 @@ export interface Found {
   readonly complete: boolean;
   /** The number of terminal states with write skew, which is allowed. */
   readonly skews: number;
-  readonly breach: (Breach & { readonly moves: readonly string[] }) | null;
+  readonly breach: (ModelViolation & { readonly moves: readonly string[] }) | null;
 }
 
 interface Visited {
-  readonly state: State;
+  readonly state: ModelState;
   readonly from: Visited | null;
-  readonly move: Move | null;
+  readonly move: ModelMove | null;
 }
 
-export function search(profile: Profile, statesMax = Number.POSITIVE_INFINITY): Found {
+export function search(
+  profile: ModelProfile,
+  statesMax = Number.POSITIVE_INFINITY,
+): ModelSearchResult {
   const first = initialState(profile);
   const seen = new Set([keyOfState(first)]);
   let frontier: Visited[] = [{ state: first, from: null, move: null }];
@@ -45,11 +48,11 @@ export function search(profile: Profile, statesMax = Number.POSITIVE_INFINITY): 
       }
       for (const move of moves) {
         count.steps++;
-        const moved = after(visited.state, profile, move);
+        const moved = applyMove(visited.state, profile, move);
         const state = moved.engine === visited.state.engine ? moved : remember(moved);
         const key = keyOfState(state);
         if (seen.has(key) && state.mismatch === null) continue;
-        const breach = breachOf(visited.state, state, { profile, move });
+        const breach = violationOf(visited.state, state, { profile, move });
         const reached: Visited = { state, from: visited, move };
         if (breach !== null) {
           const found = { ...breach, moves: pathOf(reached) };
@@ -67,6 +70,6 @@ export function search(profile: Profile, statesMax = Number.POSITIVE_INFINITY): 
 
 function pathOf(visited: Visited): string[] {
   const names: string[] = [];
-  for (let at: Visited | null = visited; at?.move; at = at.from) names.unshift(nameOf(at.move));
+  for (let at: Visited | null = visited; at?.move; at = at.from) names.unshift(moveName(at.move));
   return names;
 }

@@ -2,25 +2,25 @@
 
 import type { TxnResponse } from '../../tikv/txn/response.ts';
 import { statusRequest } from './must-store.ts';
-import type { Profile } from './plan.ts';
-import { ask } from './state.ts';
-import type { State } from './state.ts';
+import type { ModelProfile } from './plan.ts';
+import { runRequest } from './state.ts';
+import type { ModelState } from './state.ts';
 
-export function locksUpTo(state: State, profile: Profile, maxTs: number) {
+export function locksUpTo(state: ModelState, profile: ModelProfile, maxTs: number) {
   const request = { type: 'scan-lock', maxTs, startKey: '', endKey: null, limit: 0 } as const;
-  const { response } = ask(state, profile, request);
+  const { response } = runRequest(state, profile, request);
   return response.type === 'scan-lock' ? response.locks : [];
 }
 
 /** Fully resolves one lock, as if its owner were dead. */
 export function settleLock(
-  state: State,
-  profile: Profile,
+  state: ModelState,
+  profile: ModelProfile,
   lock: { readonly key: string; readonly primary: string; readonly lockVersion: number },
-): State {
+): ModelState {
   const { key, primary, lockVersion: startTs } = lock;
   const expired = { currentTs: 'max', rollbackIfNotExist: true } as const;
-  const status = ask(state, profile, statusRequest(primary, startTs, expired));
+  const status = runRequest(state, profile, statusRequest(primary, startTs, expired));
   let now = status.state;
   let commitTs = status.response.type === 'check-txn-status' ? status.response.commitTs : 0;
   let keys = [key];
@@ -32,16 +32,16 @@ export function settleLock(
       keys: found.secondaries,
       startTs,
     } as const;
-    const checked = ask(now, profile, secondaries);
+    const checked = runRequest(now, profile, secondaries);
     now = checked.state;
-    commitTs = outcomeOf(checked.response, found.minCommitTs);
+    commitTs = asyncCommitTsOf(checked.response, found.minCommitTs);
   }
   const resolve = { type: 'resolve-lock-lite', startTs, commitTs, keys } as const;
-  return ask(now, profile, resolve).state;
+  return runRequest(now, profile, resolve).state;
 }
 
 /** The commit_ts of an async commit according to its secondaries, or 0 if it was rolled back. */
-export function outcomeOf(response: TxnResponse, primaryMin: number): number {
+export function asyncCommitTsOf(response: TxnResponse, primaryMin: number): number {
   if (response.type !== 'check-secondary-locks' || response.status === 'RolledBack') return 0;
   if (response.status === 'Committed') return response.commitTs;
   return Math.max(primaryMin, ...response.locks.map(({ minCommitTs }) => minCommitTs));

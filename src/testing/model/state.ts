@@ -9,12 +9,12 @@ import type { TxnRequest } from '../../tikv/txn/request.ts';
 import type { TxnResponse } from '../../tikv/txn/response.ts';
 import { newNaive } from './naive.ts';
 import type { Naive } from './naive.ts';
-import type { Profile } from './plan.ts';
+import type { ModelProfile } from './plan.ts';
 
 export const KEYS = 'ab';
 
 /** A lock that blocks a client, and the progress of resolving it. */
-export interface Met {
+export interface ModelBlocker {
   readonly key: string;
   readonly primary: string;
   readonly startTs: number;
@@ -27,7 +27,7 @@ export interface Met {
   readonly toResolve: string;
 }
 
-export interface Client {
+export interface ModelClient {
   readonly startTs: number;
   readonly forUpdateTs: number;
   /** The values that the client read, by key. */
@@ -39,7 +39,7 @@ export interface Client {
   readonly minCommitTs: number;
   readonly commitTs: number;
   readonly committed: string;
-  readonly met: Met | null;
+  readonly met: ModelBlocker | null;
   /** The locks that the client may bypass. */
   readonly bypass: readonly number[];
   /** A `failed` client has to roll back. */
@@ -49,7 +49,7 @@ export interface Client {
 }
 
 /** The full history, including whatever garbage collection has removed. */
-export interface Past {
+export interface ModelHistory {
   readonly commits: readonly {
     readonly key: string;
     readonly commitTs: number;
@@ -69,20 +69,20 @@ export interface Past {
   readonly safePoint: number;
 }
 
-export interface State {
+export interface ModelState {
   readonly engine: KvEngine;
   readonly maxTs: number;
   /** The last timestamp issued. */
   readonly tso: number;
-  readonly clients: readonly Client[];
+  readonly clients: readonly ModelClient[];
   readonly gc: { readonly safePoint: number; readonly done: boolean } | null;
-  readonly past: Past;
+  readonly past: ModelHistory;
   readonly naive: Naive | null;
   /** Describes where the engine and the paper's model disagreed. */
   readonly mismatch: string | null;
 }
 
-export const NEW_CLIENT: Client = {
+export const NEW_CLIENT: ModelClient = {
   startTs: 0,
   forUpdateTs: 0,
   reads: {},
@@ -98,7 +98,7 @@ export const NEW_CLIENT: Client = {
   told: false,
 };
 
-export function initialState(profile: Profile): State {
+export function initialState(profile: ModelProfile): ModelState {
   return {
     engine: new KvEngine(),
     maxTs: 0,
@@ -112,11 +112,11 @@ export function initialState(profile: Profile): State {
 }
 
 /** Executes a command, and returns the new state and the response. */
-export function ask(
-  state: State,
-  profile: Profile,
+export function runRequest(
+  state: ModelState,
+  profile: ModelProfile,
   request: TxnRequest,
-): { readonly state: State; readonly response: TxnResponse } {
+): { readonly state: ModelState; readonly response: TxnResponse } {
   const result = executeCommand(state.engine, request, {
     concurrency: { maxTs: state.maxTs, lockTable: new Map() },
     pessimisticLocks: new Map(),
@@ -147,7 +147,7 @@ export function oncePerPart<Part extends object, T>(derive: (part: Part) => T): 
 }
 
 /** A short key that identifies a state. Collisions are negligible. */
-export function keyOfState(state: State): string {
+export function keyOfState(state: ModelState): string {
   const { engine, naive, maxTs, tso, clients, gc, past } = state;
   const parts = [keyOfEngine(engine), keyOfPart(past), ...clients.map(keyOfPart)];
   return fingerprint(JSON.stringify([parts, maxTs, tso, gc, naive]));

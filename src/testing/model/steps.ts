@@ -4,26 +4,26 @@
 import type { TxnError } from '../../tikv/txn/error.ts';
 import type { TxnResponse } from '../../tikv/txn/response.ts';
 import { planOf, safePointOf, without } from './moves.ts';
-import type { Move } from './moves.ts';
+import type { ModelMove } from './moves.ts';
 import { getRequest, lockRequest, mutation, prewriteRequest, statusRequest } from './must-store.ts';
 import { naiveCommit, naiveGet, naivePrewrite } from './naive.ts';
 import { naiveResolve, naiveRollback, naiveStatus } from './naive.ts';
 import type { Naive } from './naive.ts';
 import { lettersOf } from './plan.ts';
-import type { Profile, TxnPlan } from './plan.ts';
-import { locksUpTo, outcomeOf, settleLock } from './settle.ts';
-import { ask } from './state.ts';
-import type { Client, Met, State } from './state.ts';
+import type { ModelProfile, TxnPlan } from './plan.ts';
+import { locksUpTo, asyncCommitTsOf, settleLock } from './settle.ts';
+import { runRequest } from './state.ts';
+import type { ModelClient, ModelBlocker, ModelState } from './state.ts';
 
 /** Returns the state after a move. */
-export function after(state: State, profile: Profile, move: Move): State {
+export function applyMove(state: ModelState, profile: ModelProfile, move: ModelMove): ModelState {
   if (move.client < 0) return collectorStep(state, profile, move);
   const step = new ClientStep(state, profile, move);
   step.run();
   return step.state;
 }
 
-function collectorStep(state: State, profile: Profile, { verb }: Move): State {
+function collectorStep(state: ModelState, profile: ModelProfile, { verb }: ModelMove): ModelState {
   if (verb === 'choose-safe-point') {
     const safePoint = safePointOf(state, profile.broken ?? []);
     const gc = { safePoint, done: false };
@@ -32,7 +32,7 @@ function collectorStep(state: State, profile: Profile, { verb }: Move): State {
   const gc = state.gc as { safePoint: number; done: boolean };
   if (verb === 'collect') {
     const request = { type: 'gc', safePoint: gc.safePoint, keys: null, scanKey: null } as const;
-    return { ...ask(state, profile, request).state, gc: { ...gc, done: true } };
+    return { ...runRequest(state, profile, request).state, gc: { ...gc, done: true } };
   }
   const [lock] = locksUpTo(state, profile, gc.safePoint);
   return lock === undefined ? state : settleLock(state, profile, lock);
@@ -40,23 +40,23 @@ function collectorStep(state: State, profile: Profile, { verb }: Move): State {
 
 /** A step of one client. */
 class ClientStep {
-  state: State;
-  readonly #profile: Profile;
-  readonly #move: Move;
+  state: ModelState;
+  readonly #profile: ModelProfile;
+  readonly #move: ModelMove;
   readonly #plan: TxnPlan;
 
-  constructor(state: State, profile: Profile, move: Move) {
+  constructor(state: ModelState, profile: ModelProfile, move: ModelMove) {
     this.state = state;
     this.#profile = profile;
     this.#move = move;
     this.#plan = planOf(profile, move.client);
   }
 
-  get #client(): Client {
-    return this.state.clients[this.#move.client] as Client;
+  get #client(): ModelClient {
+    return this.state.clients[this.#move.client] as ModelClient;
   }
 
-  #set(changes: Partial<Client>): void {
+  #set(changes: Partial<ModelClient>): void {
     const clients = this.state.clients.map((client, i) =>
       i === this.#move.client ? { ...client, ...changes } : client,
     );
@@ -69,8 +69,8 @@ class ClientStep {
     return tso;
   }
 
-  #ask(request: Parameters<typeof ask>[2]): TxnResponse {
-    const { state, response } = ask(this.state, this.#profile, request);
+  #ask(request: Parameters<typeof runRequest>[2]): TxnResponse {
+    const { state, response } = runRequest(this.state, this.#profile, request);
     this.state = state;
     return response;
   }
@@ -239,21 +239,21 @@ class ClientStep {
     this.#set({ met: { ...met, decided: null, toResolve: '' } });
   }
 
-  #settle(verb: Move['verb']): void {
-    const met = this.#client.met as Met;
+  #settle(verb: ModelMove['verb']): void {
+    const met = this.#client.met as ModelBlocker;
     if (verb === 'decide-alone') return this.#decide(met, { commitTs: 0, unlock: false });
     if (verb === 'check-secondaries') {
       const keys = met.secondaries ?? [];
       const response = this.#ask({ type: 'check-secondary-locks', keys, startTs: met.startTs });
       return this.#decide(met, {
-        commitTs: outcomeOf(response, met.primaryMinCommitTs),
+        commitTs: asyncCommitTsOf(response, met.primaryMinCommitTs),
         unlock: false,
       });
     }
     this.#checkPrimary(met, verb === 'check-expired');
   }
 
-  #checkPrimary(met: Met, isExpired: boolean): void {
+  #checkPrimary(met: ModelBlocker, isExpired: boolean): void {
     const response = this.#ask(
       statusRequest(met.primary, met.startTs, {
         callerStartTs: this.#client.startTs,
@@ -285,15 +285,15 @@ class ClientStep {
     this.#decide(met, { commitTs: response.commitTs, unlock: isUndecided });
   }
 
-  #decide(met: Met, decided: NonNullable<Met['decided']>): void {
+  #decide(met: ModelBlocker, decided: NonNullable<ModelBlocker['decided']>): void {
     const all = met.secondaries === null ? met.key : `${met.primary}${met.secondaries.join('')}`;
     this.#set({ met: { ...met, decided, toResolve: [...new Set(all)].join('') } });
   }
 
   #resolve(key: string): void {
-    const met = this.#client.met as Met;
+    const met = this.#client.met as ModelBlocker;
     const { startTs } = met;
-    const { commitTs, unlock } = met.decided as NonNullable<Met['decided']>;
+    const { commitTs, unlock } = met.decided as NonNullable<ModelBlocker['decided']>;
     const forUpdateTs = this.state.tso;
     const response = this.#ask(
       unlock

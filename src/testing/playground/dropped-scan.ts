@@ -4,11 +4,11 @@ import { isInRange, type Bytes } from '../../base/bytes.ts';
 import {
   endedBy,
   exchangeOf,
-  fateOf,
-  keysAsked,
+  requestStatusOf,
+  requestKeys,
   regionErrorIn,
 } from '../../projections/topics/programs/wire.ts';
-import type { Exchange } from '../../projections/state/program.ts';
+import type { ProgramRpc } from '../../projections/state/program.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { RegionError } from '../../tikv/raftstore/message.ts';
 
@@ -17,7 +17,7 @@ export function ignoredScanError(
   records: readonly JournalRecord[],
   keys: { readonly from: Bytes; readonly to: Bytes },
 ): RegionError | null {
-  const byOp = new Map<number, Exchange>();
+  const byOp = new Map<number, ProgramRpc>();
   for (const { event, at } of records) {
     if (event.type === 'client/outside-sent' && event.rpc === 'RawScan')
       byOp.set(event.op, exchangeOf(event, at));
@@ -25,11 +25,14 @@ export function ignoredScanError(
     const scan = byOp.get(event.op);
     if (scan !== undefined) byOp.set(event.op, endedBy(scan, event, at));
   }
-  const startOf = ({ message }: Exchange): Bytes => keysAsked(message)[0] ?? '';
+  const startOf = ({ message }: ProgramRpc): Bytes => requestKeys(message)[0] ?? '';
   const scans = [...byOp.values()].filter((scan) => isInRange(startOf(scan), keys));
-  const isMadeGood = (refused: Exchange): boolean =>
+  const isMadeGood = (refused: ProgramRpc): boolean =>
     scans.some(
-      (scan) => scan.op > refused.op && startOf(scan) === startOf(refused) && fateOf(scan) === 'ok',
+      (scan) =>
+        scan.op > refused.op &&
+        startOf(scan) === startOf(refused) &&
+        requestStatusOf(scan) === 'ok',
     );
   const ignored = scans.find((scan) => regionErrorIn(scan) !== null && !isMadeGood(scan));
   return ignored === undefined ? null : regionErrorIn(ignored);

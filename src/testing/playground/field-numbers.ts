@@ -8,7 +8,7 @@ import {
   ENUMS,
   fieldsOf,
   MESSAGES,
-  type Field,
+  type WireField,
   type MessageName,
 } from '../../cli/playground/wire/codec.ts';
 
@@ -38,7 +38,7 @@ export function compareFields(root: protobuf.Root): { fields: number; problems: 
   const seen = new Set<string>();
   let fields = 0;
 
-  function compareKind(place: string, { kind, isList }: Field, theirs: protobuf.Field): void {
+  function compareKind(place: string, { kind, isList }: WireField, theirs: protobuf.Field): void {
     if (kind === 'hint' || kind === 'lacked') return;
     if (isList !== (theirs.repeated || theirs.map)) problems.push(`${place}: a list in only one`);
     if (kind === 'encoded') return;

@@ -4,18 +4,18 @@
 import { connect } from 'node:net';
 import protobuf from 'protobufjs/minimal.js';
 import { below, newRng, type Rng } from '../../base/rng.ts';
-import type { Method } from '../../cli/playground/call.ts';
+import type { RpcMethod } from '../../cli/playground/call.ts';
 import { PD_SERVICES, STORE_SERVICES } from '../../cli/playground/services.ts';
 import {
   asOnlyField,
   ENUMS,
   fieldsOf,
   MESSAGES,
-  type Field,
+  type WireField,
   type MessageName,
 } from '../../cli/playground/wire/codec.ts';
 import { encodeBytes } from '../../tikv/kv/memcomparable.ts';
-import type { DoorClient, Route } from './door-client.ts';
+import type { GrpcTestClient, StoreRoute } from './grpc-test-client.ts';
 import { replayProblem, testPlayground } from './test-playground.ts';
 
 const EXTREMES = [
@@ -45,7 +45,7 @@ const ODD_KEYS = [
 ];
 /** The number of concurrent requests. */
 const WAVE = 25;
-const PATIENCE_MS = 400;
+const TIMEOUT_MS = 400;
 
 const targetsOf = (services: typeof PD_SERVICES) =>
   Object.entries(services).flatMap(([service, methods]) =>
@@ -54,11 +54,11 @@ const targetsOf = (services: typeof PD_SERVICES) =>
 
 class Inventor {
   readonly #rng: Rng;
-  readonly #client: DoorClient;
+  readonly #client: GrpcTestClient;
   /** A few recent timestamps, so that requests run into each other's locks and versions. */
   timestamps: number[] = [];
 
-  constructor(seed: number, client: DoorClient) {
+  constructor(seed: number, client: GrpcTestClient) {
     this.#rng = newRng(seed, 'door');
     this.#client = client;
   }
@@ -68,7 +68,7 @@ class Inventor {
   noise = (): Buffer =>
     Buffer.from(Array.from({ length: below(this.#rng, 60) }, () => below(this.#rng, 256)));
 
-  request({ request }: Method, route: Route): Buffer {
+  request({ request }: RpcMethod, route: StoreRoute): Buffer {
     if (request === null || this.oneIn(20)) return this.noise();
     const bytes = this.#message(request, route);
     if (this.oneIn(25)) return bytes.subarray(0, below(this.#rng, bytes.length + 1));
@@ -77,7 +77,7 @@ class Inventor {
     return bytes;
   }
 
-  #message(name: MessageName, route: Route): Buffer {
+  #message(name: MessageName, route: StoreRoute): Buffer {
     if (name === 'Context' && !this.oneIn(12))
       return this.#client.codec.encode(name, { ...route.context, replicaRead: this.oneIn(10) });
     const writer = protobuf.Writer.create();
@@ -102,7 +102,7 @@ class Inventor {
     return Buffer.from(writer.finish());
   }
 
-  #value({ kind, name }: Field, of: MessageName, route: Route): bigint | Buffer {
+  #value({ kind, name }: WireField, of: MessageName, route: StoreRoute): bigint | Buffer {
     if (kind in MESSAGES) return this.#message(kind as MessageName, route);
     if (kind === 'bytes' || kind === 'string')
       return Buffer.from(this.pick(this.oneIn(12) ? ODD_KEYS : KEYS), 'latin1');
@@ -119,7 +119,7 @@ class Inventor {
 }
 
 /** Bytes that are not even HTTP/2. */
-function babble(address: string, bytes: Buffer): void {
+function sendGarbage(address: string, bytes: Buffer): void {
   const [host = '', port] = address.split(':');
   connect(Number(port), host)
     .on('error', () => undefined)
@@ -127,14 +127,14 @@ function babble(address: string, bytes: Buffer): void {
     .end(bytes);
 }
 
-export interface Fuzzed {
+export interface FuzzResult {
   /** Requests that passed every check and became commands. */
   readonly recorded: number;
   readonly problems: readonly string[];
   readonly files: readonly string[];
 }
 
-export async function fuzz(seed: number, requests: number): Promise<Fuzzed> {
+export async function fuzz(seed: number, requests: number): Promise<FuzzResult> {
   const settings = { 'coprocessor.region-split-keys': 16, 'coprocessor.region-max-keys': 24 };
   const running = await testPlayground({ seed, settings, segmentSize: 300_000 });
   const { client, playground, segments } = running;
@@ -145,14 +145,14 @@ export async function fuzz(seed: number, requests: number): Promise<Fuzzed> {
   const note = (error: Error): void =>
     void (/bug in Loom/.test(error.message) && problems.push(error.message));
   const { pd } = playground.status();
-  const send = async (route: Route): Promise<unknown> => {
+  const send = async (route: StoreRoute): Promise<unknown> => {
     const isForPd = invent.oneIn(6);
     const { path, called } = invent.pick(isForPd ? ofPd : ofStores);
     const address = isForPd ? pd : route.address;
     const bytes = invent.request(called, route);
-    if (invent.oneIn(100)) return babble(address, bytes);
+    if (invent.oneIn(100)) return sendGarbage(address, bytes);
     if (called.batch === undefined || !invent.oneIn(4))
-      return client.bytes(address, path, bytes, PATIENCE_MS);
+      return client.bytes(address, path, bytes, TIMEOUT_MS);
     const requests = [invent.oneIn(20) ? bytes : asOnlyField(called.batch, bytes)];
     const batch = client.codec.encode('tikvpb.BatchCommandsRequest', {
       requests,
@@ -162,7 +162,7 @@ export async function fuzz(seed: number, requests: number): Promise<Fuzzed> {
       address,
       '/tikvpb.Tikv/BatchCommands',
       invent.oneIn(20) ? bytes : batch,
-      PATIENCE_MS,
+      TIMEOUT_MS,
     );
   };
   for (let sent = 0; sent < requests; sent += WAVE) {

@@ -1,21 +1,21 @@
 // Starts a playground in this process, on free ports, with the judges (invariant checkers) watching every segment.
 
 import { must } from '../../base/assert.ts';
-import { Judged } from '../../cli/judged.ts';
+import { RunChecker } from '../../cli/run-checker.ts';
 import { PLAYGROUND_SETTINGS } from '../../cli/playground/limits.ts';
 import { Playground } from '../../cli/playground/playground.ts';
-import { summaryOf } from '../../cli/summary.ts';
-import type { Lab } from '../../lab/lab.ts';
+import { runSummaryOf } from '../../cli/run-summary.ts';
+import type { ClusterLab } from '../../lab/lab.ts';
 import { readRecording } from '../../lab/recording/recording-format.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { replay } from '../../sim/replay.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import { DoorClient } from './door-client.ts';
+import { GrpcTestClient } from './grpc-test-client.ts';
 
 export interface TestPlayground {
   readonly playground: Playground;
-  readonly client: DoorClient;
+  readonly client: GrpcTestClient;
   /** The lines printed to the terminal. */
   readonly said: string[];
   /** The finished segments, each with its file and any problem that the judges found. */
@@ -39,11 +39,11 @@ export async function testPlayground(
   const { settings, ...rest } = options;
   const said: string[] = [];
   const segments: TestPlayground['segments'] = [];
-  let judged = new Judged();
-  const onSegmentEnd = (lab: Lab): void => {
-    const { verdict, isFine } = summaryOf(lab, judged);
+  let judged = new RunChecker();
+  const onSegmentEnd = (lab: ClusterLab): void => {
+    const { verdict, isFine } = runSummaryOf(lab, judged);
     segments.push({ file: lab.export(), problem: isFine ? null : verdict.join('\n') });
-    judged = new Judged();
+    judged = new RunChecker();
   };
   const started = await Playground.start({
     seed: 1,
@@ -61,7 +61,7 @@ export async function testPlayground(
     onSegmentEnd,
   });
   const playground = must(started, 'a playground');
-  const client = new DoorClient(playground.status());
+  const client = new GrpcTestClient(playground.status());
   const close = async (): Promise<void> => {
     client.close();
     await playground.close();

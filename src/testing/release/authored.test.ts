@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { isRecord } from '../../base/plain.ts';
 import { SceneSchema } from '../../scenes/scene-reader.ts';
-import { readSceneText } from '../../scenes/scene-text.ts';
+import { readSceneText } from '../../scenes/scene-yaml.ts';
 import { CHALLENGE_LESSON, FIGURE_LESSON } from './authored.ts';
 import { schemaNames } from './schema-names.ts';
 import { RELEASES, storedBy } from './testdata.ts';

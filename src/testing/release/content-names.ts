@@ -5,7 +5,7 @@ import { builtInExercises } from '../../exercises/catalog.ts';
 import { ExerciseSchema } from '../../exercises/exercise-file.ts';
 import { FILE_SCHEMA } from '../../experiments/experiment-schema.ts';
 import { AssignmentSchema } from '../../grading/assignment.ts';
-import { KINDS } from '../../lab/verbs/network.ts';
+import { MESSAGE_KINDS } from '../../lab/verbs/network.ts';
 import { BUILT_IN } from '../../lessons/catalogue.ts';
 import { LIBRARY } from '../../lessons/library.ts';
 import { MEETINGS, PLANS } from '../../lessons/plans.ts';
@@ -16,7 +16,7 @@ import {
   PICTURES,
   VIEW_NAMES,
 } from '../../projections/pictures/views/names.ts';
-import { knownHandles, knownMarks, knownParts } from '../../scenes/figure-meaning.ts';
+import { knownHandles, knownMarks, knownParts } from '../../scenes/validate-figures.ts';
 import { SceneSchema } from '../../scenes/scene-reader.ts';
 import { HIGHLIGHTS, refProblem } from '../../scenes/scene-refs.ts';
 import { PUZZLES } from '../../puzzles/built-in.ts';
@@ -75,7 +75,7 @@ const builtInNames = (): string[] => [
 ];
 
 const engineNames = (): string[] => [
-  ...under('message', KINDS),
+  ...under('message', MESSAGE_KINDS),
   ...under('switch', RULE_NAMES),
   ...ALL_RULES.flatMap((rule) => [
     `rule ${rule.id}`,

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { editionOf } from '../../scenes/scene-format.ts';
 import { readSceneLink } from '../../scenes/scene-link.ts';
-import { ownLessonLink } from '../fixtures/own-lesson.ts';
+import { customLessonLink } from '../fixtures/custom-lesson.ts';
 import { accepted } from './testdata.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { BUILT_IN } from '../../lessons/catalogue.ts';
@@ -21,8 +21,8 @@ test('the manual’s examples, from which the editor starts, name the newest edi
 });
 
 test('a link keeps its lesson’s edition, and a lesson that names none gains no field', () => {
-  expect(accepted(readSceneLink(ownLessonLink({ edition: 3 }))).scene.edition).toBe(3);
-  const { scene } = accepted(readSceneLink(ownLessonLink()));
+  expect(accepted(readSceneLink(customLessonLink({ edition: 3 }))).scene.edition).toBe(3);
+  const { scene } = accepted(readSceneLink(customLessonLink()));
   expect(scene).not.toHaveProperty('edition');
   expect(editionOf(scene)).toBe(5);
 });
@@ -32,5 +32,5 @@ test.each([
   ['latest', /edition: must be a whole number from 1 to/],
   [0, /edition: must be a whole number from 1 to/],
 ])('edition %j is refused with a remedy', (edition, reason) => {
-  expect(() => ownLessonLink({ edition })).toThrow(reason);
+  expect(() => customLessonLink({ edition })).toThrow(reason);
 });

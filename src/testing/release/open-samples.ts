@@ -16,17 +16,17 @@ import {
   type Assignment,
 } from '../../grading/assignment.ts';
 import { creditIn, scoreIn } from '../../grading/gradebook.ts';
-import { judgesOf } from '../../grading/judges.ts';
-import { Marker, type Judges } from '../../grading/marks.ts';
-import { scoreOf, unpackSheet } from '../../grading/sheet.ts';
-import { writeWork, type Work } from '../../grading/work.ts';
+import { judgesOf } from '../../grading/task-judges.ts';
+import { WorkGrader, type TaskJudges } from '../../grading/work-grader.ts';
+import { scoreOf, unpackSheet } from '../../grading/score-sheet.ts';
+import { writeWork, type StudentWork } from '../../grading/work.ts';
 import { readLink } from '../../lab/recording/moment-link.ts';
 import { readRecording } from '../../lab/recording/recording-format.ts';
 import { LIBRARY } from '../../lessons/library.ts';
 import { plannedRevisions } from '../../lessons/schedule.ts';
 import { runExperiment } from '../../package/experiments.ts';
 import { readSceneLink } from '../../scenes/scene-link.ts';
-import { readSceneText } from '../../scenes/scene-text.ts';
+import { readSceneText } from '../../scenes/scene-yaml.ts';
 import { recordingOfScript } from '../../scenes/script-recording.ts';
 import { checkPuzzle } from '../../puzzles/judge-puzzle.ts';
 import { readPuzzleLink } from '../../puzzles/puzzle-link.ts';
@@ -118,7 +118,7 @@ const exerciseFields = ({ name, title, rule, answer }: Exercise): object => ({
 });
 
 async function openExerciseLink(link: string): Promise<object> {
-  const { exerciseAt } = await import('../../ui/state/library/own-exercises.ts');
+  const { exerciseAt } = await import('../../ui/state/library/custom-exercises.ts');
   const { searchParams, hash } = new URL(link);
   return exerciseFields(accepted(await exerciseAt(searchParams.get('rule') ?? '', hash)).exercise);
 }
@@ -137,10 +137,10 @@ const assignmentIn = (text = ''): Assignment =>
 
 const tasksOf = ({ id, tasks }: Assignment): object => ({ id, tasks: tasks.map(keyOf).join(' ') });
 
-const verdicts = new Map<string, ReturnType<Judges['rule']>>();
+const verdicts = new Map<string, ReturnType<TaskJudges['rule']>>();
 
 /** Caches verdicts, because judging a correct rule takes seconds and many samples have the same one. */
-const judgeOnce: Judges['rule'] = (task, text) => {
+const judgeOnce: TaskJudges['rule'] = (task, text) => {
   const key = `${task.id} ${text}`;
   const verdict = verdicts.get(key) ?? judgesOf(__BUILD_ID__).rule(task, text);
   verdicts.set(key, verdict);
@@ -148,14 +148,17 @@ const judgeOnce: Judges['rule'] = (task, text) => {
 };
 
 async function marks(assignment: Assignment, text: string): Promise<object> {
-  const marker = new Marker(assignment, LIBRARY, { ...judgesOf(__BUILD_ID__), rule: judgeOnce });
+  const marker = new WorkGrader(assignment, LIBRARY, {
+    ...judgesOf(__BUILD_ID__),
+    rule: judgeOnce,
+  });
   const { rows } = await graded(marker, { text });
   const row = must(rows[0], 'a student');
   return { name: row.name, credits: row.cells.map(creditIn), grade: scoreIn(row) };
 }
 
 function openPlanWork(text: string): Promise<object> {
-  const { assignment, revision = 1 } = JSON.parse(text) as Work;
+  const { assignment, revision = 1 } = JSON.parse(text) as StudentWork;
   return marks(
     must(plannedRevisions(assignment ?? '')[revision - 1], `the plan ${assignment}`),
     text,

@@ -7,13 +7,13 @@ import { SUBCOMMANDS, type Subcommand } from '../../cli/subcommands.ts';
 import { expressionWords } from '../../lab/conditions/expression-words.ts';
 import { VERBS, type NamedVerb } from '../../lab/console/all.ts';
 import { namesOf } from '../../lab/console/completions.ts';
-import { startInMemory } from '../../lab/in-memory.ts';
-import { Args, type Names } from '../../lab/syntax/line-args.ts';
+import { startInMemory } from '../../lab/in-memory/in-memory.ts';
+import { Args, type ConsoleNames } from '../../lab/syntax/line-args.ts';
 import { LineProblem, readWords } from '../../lab/syntax/line-tokens.ts';
-import { EndOfLine, type Want } from '../../lab/syntax/line-wants.ts';
+import { EndOfLine, type ArgSlot } from '../../lab/syntax/argument-slot.ts';
 import { SETTINGS } from '../../tikv/config.ts';
 import { ALL_RULES } from '../../tikv/node/all-rules.ts';
-import { parse, ROUTE_PARAMETERS } from '../../ui/navigation/address.ts';
+import { parseRoute, ROUTE_PARAMETERS } from '../../ui/navigation/address.ts';
 import { contentNames } from './content-names.ts';
 import { packageNames, parametersRead } from './source-names.ts';
 
@@ -48,7 +48,7 @@ function editions(): string[] {
 /** The page passes these on to the grader without reading them. */
 function handInParameters(): string[] {
   return [...ROUTE_PARAMETERS].filter((name) => {
-    const route = parse(`?${name}#w=`);
+    const route = parseRoute(`?${name}#w=`);
     return route.screen === 'work' && route.query === name;
   });
 }
@@ -69,7 +69,7 @@ async function flagsOf({ main }: Subcommand): Promise<string[]> {
 }
 
 /** These arguments take the parser further along a line. */
-const FILLERS: Partial<Record<Want['type'], readonly string[]>> = {
+const FILLERS: Partial<Record<ArgSlot['type'], readonly string[]>> = {
   node: ['s1', 's2', 'c1'],
   region: ['r1'],
   key: ['a'],
@@ -83,7 +83,7 @@ const FILLERS: Partial<Record<Want['type'], readonly string[]>> = {
 const ARGUMENTS_MAX = 4;
 
 /** Follows the console's parser as completion does. Returns the verb alone, and with each keyword or flag that it takes. */
-function formsOf(verb: NamedVerb, names: Names): string[] {
+function formsOf(verb: NamedVerb, names: ConsoleNames): string[] {
   const forms = [verb.word];
   const followed = new Set<string>();
   const visit = (words: readonly string[], room: number): void => {
@@ -105,8 +105,8 @@ function formsOf(verb: NamedVerb, names: Names): string[] {
 }
 
 /** Unlike completion, this keeps what the parser expected before it rejected the line. */
-function wantsAfter({ read, usage }: NamedVerb, line: string, names: Names): Want[] {
-  const wants: Want[] = [];
+function wantsAfter({ read, usage }: NamedVerb, line: string, names: ConsoleNames): ArgSlot[] {
+  const wants: ArgSlot[] = [];
   try {
     read(new Args(readWords(line).tokens, { end: line.length, usage, names, wants }), 'c1');
   } catch (error) {
@@ -115,7 +115,7 @@ function wantsAfter({ read, usage }: NamedVerb, line: string, names: Names): Wan
   return wants;
 }
 
-function keywordsOf(want: Want): readonly string[] {
+function keywordsOf(want: ArgSlot): readonly string[] {
   if (want.type === 'option') return [`--${want.name}`];
   return want.type === 'words' ? want.words : [];
 }

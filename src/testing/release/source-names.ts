@@ -4,7 +4,12 @@ import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import type { ESTree } from 'vite';
 import { must } from '../../base/assert.ts';
-import { declared, sourceOf, textOf, type Type } from '../../cli/reference/declarations.ts';
+import {
+  findDeclaration,
+  sourceOf,
+  sourceTextOf,
+  type DeclaredType,
+} from '../../cli/reference/declarations.ts';
 import { filesUnder } from '../../scripts/listing.mjs';
 
 /** Returns the text of each of the product's TypeScript files in a folder. */
@@ -30,17 +35,17 @@ function exportsOf(entry: string, path: string): string[] {
   return exported.flatMap(({ exportName: { name }, moduleRequest }) => {
     if (name === null)
       return exportsOf(entry, posix.join(posix.dirname(path), moduleRequest?.value ?? ''));
-    const members = CALLED.test(name) ? membersOf(declared(path, name)) : [];
+    const members = CALLED.test(name) ? membersOf(findDeclaration(path, name)) : [];
     return [`export ${entry} ${name}`, ...members.map((member) => `member ${name}.${member}`)];
   });
 }
 
 /** Includes inherited members, and those of an object type that is written in place, as in `clusters.freshStart`. */
-function membersOf(type: Type | null): string[] {
+function membersOf(type: DeclaredType | null): string[] {
   if (type === null) return [];
   const { node, source } = type;
   const named = (name: ESTree.Span): string[] =>
-    membersOf(declared(source.path, textOf(name, source)));
+    membersOf(findDeclaration(source.path, sourceTextOf(name, source)));
   const own = (member: ESTree.TSSignature | ESTree.ClassElement): string[] => {
     if (!('key' in member) || member.key.type !== 'Identifier') return [];
     const { name } = member.key;
@@ -79,8 +84,10 @@ export const parametersRead = (): string[] => [
 /** A lesson highlights messages by the kinds that the pictures know, which only a type lists. */
 export function messageHighlights(): string[] {
   const { node, source } = must(
-    declared('src/projections/state/messages.ts', 'MessageKind'),
+    findDeclaration('src/projections/state/messages.ts', 'MessageKind'),
     'the kinds of message',
   );
-  return (textOf(node, source).match(/(?<=')[a-z-]+(?=')/g) ?? []).map((kind) => `message:${kind}`);
+  return (sourceTextOf(node, source).match(/(?<=')[a-z-]+(?=')/g) ?? []).map(
+    (kind) => `message:${kind}`,
+  );
 }

@@ -4,41 +4,48 @@ import { deserialize, serialize } from 'node:v8';
 import { IDBFactory } from 'fake-indexeddb';
 import { openDB } from 'idb';
 import { assert, must } from '../../base/assert.ts';
-import type { TrafficWish } from '../../browser/protocol/session-types.ts';
+import type { TrafficRequest } from '../../browser/protocol/session-types.ts';
 import { dumpUnder } from '../../browser/storage/stored-rows.ts';
 import { ClusterSwitcher } from '../../browser/worker/cluster-switcher.ts';
 import type { EngineOptions, RunningCluster } from '../../browser/worker/running-cluster.ts';
 import { runLine } from '../../lab/run-line.ts';
 import { fieldOf } from '../../lab/syntax/field-path.ts';
-import { roomOf, skippingRoom } from '../harness/fakes/room-of.ts';
+import {
+  testRunningCluster,
+  replaySkippingCluster,
+} from '../harness/fakes/test-running-cluster.ts';
 import { accepted } from './testdata.ts';
 
 interface Dump {
   readonly databases: { name: string; stores: Record<string, [IDBValidKey, unknown][]> }[];
 }
 
-const ANY_TRAFFIC: TrafficWish = { seed: null, last: null };
+const ANY_TRAFFIC: TrafficRequest = { seed: null, last: null };
 
 /** Opens the stored cluster, or else a new one with one store. With `traffic`, it opens Traffic's cluster instead. */
-export async function openTab({ room } = roomOf(), traffic?: TrafficWish) {
+export async function openTab({ room } = testRunningCluster(), traffic?: TrafficRequest) {
   await room.loadSoon();
   const hold = () => Promise.resolve(() => undefined);
-  const desk = new ClusterSwitcher(room, { exclusive: true, hold, held: async () => new Set() });
+  const switcher = new ClusterSwitcher(room, {
+    exclusive: true,
+    hold,
+    held: async () => new Set(),
+  });
   const first = { stores: 1, clients: 1, seed: 1, settings: {} };
-  await desk.begin(
+  await switcher.begin(
     { memory: null, link: null, host: 'one', first, cluster: null, stopped: null, traffic },
     null,
   );
   const lab = () => must(room.running, 'a cluster').lab;
   const row = async () =>
     must(
-      (await desk.list()).clusters.find(({ open }) => open === 'here'),
+      (await switcher.list()).clusters.find(({ open }) => open === 'here'),
       'its row',
     );
   const run = async (...lines: string[]): Promise<void> => {
     for (const line of lines) accepted(await runLine(lab(), line));
   };
-  return { room, desk, lab, row, run };
+  return { room, desk: switcher, lab, row, run };
 }
 
 /** A dump writes binary keys as hexadecimal text, and `closeAndDump` adds checkpoints as structured clones. */
@@ -64,9 +71,9 @@ export async function restoreDatabases(dump: string): Promise<string[]> {
   return databases.map(({ name }) => name);
 }
 
-function emptyBrowser(options: Partial<EngineOptions> = {}): ReturnType<typeof roomOf> {
+function emptyBrowser(options: Partial<EngineOptions> = {}): ReturnType<typeof testRunningCluster> {
   globalThis.indexedDB = new IDBFactory();
-  return roomOf({ build: __BUILD_ID__, engine: __ENGINE_ID__, ...options });
+  return testRunningCluster({ build: __BUILD_ID__, engine: __ENGINE_ID__, ...options });
 }
 
 async function closeAndDump(room: RunningCluster): Promise<string> {
@@ -84,24 +91,24 @@ async function closeAndDump(room: RunningCluster): Promise<string> {
 
 /** Dumps a cluster whose second history branches off its first. */
 export async function writeDatabases(): Promise<string> {
-  const { room, desk, run } = await openTab(emptyBrowser());
+  const { room, desk: switcher, run } = await openTab(emptyBrowser());
   await run('put ann 1', 'wait 4s', 'put ann 2', 'wait 1s');
-  accepted(await must(desk.histories, 'histories').backTo({ at: 3_500_000, records: null }));
-  await desk.histories?.settled();
+  accepted(await must(switcher.histories, 'histories').backTo({ at: 3_500_000, records: null }));
+  await switcher.histories?.settled();
   await run('put ann 3', 'begin', 'txn-put bob 4', 'commit', 'wait 2s');
   return closeAndDump(room);
 }
 
 export async function openDatabases(dump: string): Promise<object> {
   await restoreDatabases(dump);
-  const { room, desk, lab } = await openTab();
+  const { room, desk: switcher, lab } = await openTab();
   const hash = lab().hash();
   const notices = room.state.notices.map(({ kind }) => kind);
   const otherHistories: string[] = [];
-  for (const { number, live } of (await desk.histories?.list()) ?? []) {
+  for (const { number, live } of (await switcher.histories?.list()) ?? []) {
     if (live) continue;
-    accepted(await must(desk.histories, 'histories').open(number));
-    await desk.histories?.settled();
+    accepted(await must(switcher.histories, 'histories').open(number));
+    await switcher.histories?.settled();
     otherHistories.push(lab().hash());
   }
   await room.end();
@@ -111,7 +118,7 @@ export async function openDatabases(dump: string): Promise<object> {
 /** A replay recomputes the disks, so skip it to prove that the stored ones can be read. */
 async function readFromDisks(dump: string): Promise<object> {
   await restoreDatabases(dump);
-  const { room, lab, run } = await openTab(skippingRoom());
+  const { room, lab, run } = await openTab(replaySkippingCluster());
   const notices = room.state.notices.map(({ kind }) => kind);
   await run('heal', 'get ann', "wait until {client('c1').last.ended}");
   const ann = accepted(lab().evaluate("client('c1').last.value")).value;
@@ -129,13 +136,13 @@ export async function writeTraffic(): Promise<string> {
 /** Opening Traffic restarts its load, which would upgrade the cluster and change its hash unless the edition is named. */
 export async function openTraffic(dump: string, edition: number): Promise<object> {
   await restoreDatabases(dump);
-  const tab = roomOf();
+  const tab = testRunningCluster();
   tab.room.edition = edition;
-  const { room, desk, lab } = await openTab(tab, ANY_TRAFFIC);
+  const { room, desk: switcher, lab } = await openTab(tab, ANY_TRAFFIC);
   const result = {
     hash: lab().hash(),
     notices: room.state.notices.map(({ kind }) => kind),
-    clusters: (await desk.list()).clusters.map(({ name }) => name),
+    clusters: (await switcher.list()).clusters.map(({ name }) => name),
     rate: lab().world.clients['c1']?.load?.load.rate,
   };
   await room.end();
@@ -162,7 +169,7 @@ export async function openCheckpoint(dump: string): Promise<object> {
   const stamp = fieldOf(must(row, 'a checkpoint')[1], 'engine');
   const openWith = async (engine: string): Promise<object> => {
     await restoreDatabases(dump);
-    const tab = roomOf({ engine });
+    const tab = testRunningCluster({ engine });
     const { room, lab } = await openTab(tab);
     const skipped = tab.news.findLast((each) => each.news === 'reset')?.begin?.records ?? 0;
     const result = {

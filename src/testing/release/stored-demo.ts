@@ -1,21 +1,21 @@
 // Exports a run as a demo, and plays such a demo on an in-memory cluster instead of the page.
 
 import { strictEqual } from 'node:assert';
-import { runOpening } from '../../lab/first-writes.ts';
-import { startInMemory } from '../../lab/in-memory.ts';
-import type { Lab } from '../../lab/lab.ts';
+import { runOpening } from '../../lab/sample-data/sample-writes.ts';
+import { startInMemory } from '../../lab/in-memory/in-memory.ts';
+import type { ClusterLab } from '../../lab/lab.ts';
 import { demoFromRun } from '../../scenes/from-run/demo-from-run.ts';
 import { runDemoText } from '../fixtures/free-play.ts';
 import { accepted } from './testdata.ts';
 
 /** The run must begin with the sample keys, as the first screen does. */
-export async function writeDemo(lab: Lab): Promise<string> {
+export async function writeDemo(lab: ClusterLab): Promise<string> {
   const run = { recording: lab.conductor.recording(), hash: lab.hash() };
   return accepted(await demoFromRun(run, __BUILD_ID__)).text;
 }
 
 export async function openDemo(text: string): Promise<object> {
-  let lab!: Lab;
+  let lab!: ClusterLab;
   const demo = {
     async open(query: string, { edition }: { edition: number }): Promise<void> {
       const pairs = [...new URLSearchParams(query)].map(([name, value]) => [

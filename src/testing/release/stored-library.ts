@@ -4,8 +4,8 @@
 import { must } from '../../base/assert.ts';
 import { assignmentBody } from '../../grading/assignment-link.ts';
 import { keyOf, type Assignment } from '../../grading/assignment.ts';
-import type { Sheet } from '../../grading/sheet.ts';
-import type { Work } from '../../grading/work.ts';
+import type { ScoreSheet } from '../../grading/score-sheet.ts';
+import type { StudentWork } from '../../grading/work.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
 import {
   adoptAssignment,
@@ -14,23 +14,23 @@ import {
   useGradebook,
 } from '../../ui/screens/gradebook/gradebook-store.ts';
 import {
-  keepWork,
+  saveWork,
   loadHomework,
-  signAs,
+  signInAs,
   useHomework,
 } from '../../ui/screens/homework/homework-store.ts';
 import {
   exerciseAddress,
-  keepExercise,
+  storeExercise,
   storedExercises,
-} from '../../ui/state/library/own-exercises.ts';
-import { keepScene, useOwnScenes } from '../../ui/state/library/own-scenes.ts';
+} from '../../ui/state/library/custom-exercises.ts';
+import { storeScene, useCustomScenes } from '../../ui/state/library/custom-scenes.ts';
 import { noteAnswer, noteDone, noteSolved, useProgress } from '../../ui/state/library/progress.ts';
 import { noteWork, useRuleWork } from '../../ui/state/library/rule-work.ts';
 import { accepted } from './testdata.ts';
 
 export function studyLesson(scene: Scene): void {
-  keepScene(scene);
+  storeScene(scene);
   noteAnswer(scene.id, 'alone');
   noteDone(scene.id);
   noteSolved('two-leaders', 2);
@@ -38,28 +38,32 @@ export function studyLesson(scene: Scene): void {
 
 /** Stores the exercise with an attempt at it, and returns its link. */
 export function shareExercise(text: string): string {
-  const { exercise } = accepted(keepExercise(text));
+  const { exercise } = accepted(storeExercise(text));
   noteWork(exercise.name, { text: 'entryTerm < term', hints: 1 });
   return exerciseAddress(exercise, '');
 }
 
 /** Stores the teacher's gradebook and the student's sheet. `solved` has the keys of the solved tasks. */
-export function doHomework(assignment: Assignment, work: Work, solved: readonly string[]): Sheet {
+export function doHomework(
+  assignment: Assignment,
+  work: StudentWork,
+  solved: readonly string[],
+): ScoreSheet {
   adoptAssignment(assignment);
   setRoster(`${work.by}\nBen Okafor`, {});
   decide('benny', 'Ben Okafor');
   accepted(loadHomework(assignmentBody(assignment)));
-  signAs(work.by);
+  signInAs(work.by);
   for (const task of assignment.tasks) {
     const key = keyOf(task);
-    keepWork(task, must(work.tasks[key], key), [Number(solved.includes(key)), 1]);
+    saveWork(task, must(work.tasks[key], key), [Number(solved.includes(key)), 1]);
   }
   return must(useHomework.getState().sheet, 'a sheet');
 }
 
 export const openLibrary = (): object => ({
   progress: useProgress.getState(),
-  lessons: useOwnScenes.getState().scenes.map(({ id }) => id),
+  lessons: useCustomScenes.getState().scenes.map(({ id }) => id),
   exercises: storedExercises.use.getState().entries.map(({ name }) => name),
   rules: useRuleWork.getState(),
   homework: openStoredHomework(),

@@ -9,17 +9,17 @@ import { writeAssignmentText } from '../../grading/assignment-text.ts';
 import { assignmentData } from '../../grading/assignment.ts';
 import { revisionOf } from '../../grading/challenge-revision.ts';
 import { handInQuery, writeHandIn } from '../../grading/hand-in.ts';
-import { emptySheet, packSheet } from '../../grading/sheet.ts';
+import { emptySheet, packSheet } from '../../grading/score-sheet.ts';
 import { writeWork } from '../../grading/work.ts';
-import { startInMemory } from '../../lab/in-memory.ts';
-import { linkToNow } from '../../lab/links.ts';
+import { startInMemory } from '../../lab/in-memory/in-memory.ts';
+import { linkToNow } from '../../lab/core/create-link.ts';
 import { readLink } from '../../lab/recording/moment-link.ts';
 import { LIBRARY } from '../../lessons/library.ts';
 import { meetingNamed, MEETINGS } from '../../lessons/plans.ts';
 import { assignmentOf } from '../../lessons/schedule.ts';
 import { playScene } from '../../scenes/play-scene.ts';
 import { writeSceneLink } from '../../scenes/scene-link.ts';
-import { readSceneText, writeSceneText } from '../../scenes/scene-text.ts';
+import { readSceneText, writeSceneText } from '../../scenes/scene-yaml.ts';
 import { recordingOfScript } from '../../scenes/script-recording.ts';
 import { puzzleFragment } from '../../puzzles/puzzle-link.ts';
 import { writePuzzleText } from '../../puzzles/read-puzzle.ts';
@@ -27,9 +27,9 @@ import { scheduleFragment } from '../../schedules/schedule-link.ts';
 import { operationHistoryOf, operationHistoryText } from '../../sim/judges/operation-history.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { assignmentWith, linkOf, Players } from '../fixtures/class.ts';
-import { OWN_EXPERIMENT } from '../fixtures/own-experiment.ts';
-import { puzzleWith } from '../fixtures/own-puzzle.ts';
-import { firstVisit } from '../harness/drivers/visitor.ts';
+import { CUSTOM_EXPERIMENT } from '../fixtures/custom-experiment.ts';
+import { puzzleWith } from '../fixtures/custom-puzzle.ts';
+import { firstVisit } from '../harness/drivers/new-user.ts';
 import { CHALLENGE_LESSON, EXERCISE, FIGURE_LESSON, LESSON, SCRIPT } from './authored.ts';
 import { writeCheckpoint, writeDatabases, writeTraffic } from './stored-cluster.ts';
 import { writeDemo } from './stored-demo.ts';
@@ -126,7 +126,7 @@ function lessonSamples(): Samples {
 }
 
 function experimentSamples(): Samples {
-  const { experiment } = accepted(readExperiment(OWN_EXPERIMENT));
+  const { experiment } = accepted(readExperiment(CUSTOM_EXPERIMENT));
   return {
     'experiment.yaml': writeExperimentText(experiment),
     'experiment-link.txt': accepted(writeExperimentLink(experiment)).fragment,

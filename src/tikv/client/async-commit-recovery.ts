@@ -10,12 +10,12 @@ import { asyncAllLocked } from '../txn/protocol-rules.ts';
 import { batchesOf, sendBatch, type Batch } from './batches.ts';
 import type { Calls } from './region-request.ts';
 import { commitRecordDecides } from './rules.ts';
-import { failed, together, type Fate, type Part } from './wait.ts';
+import { failed, together, type TxnOutcome, type Part } from './wait.ts';
 
 type PrimaryLock = NonNullable<Extract<TxnAnswer, { type: 'check-txn-status' }>['lock']>;
 
 interface Recovered {
-  readonly fate: Fate;
+  readonly outcome: TxnOutcome;
   /** The keys to resolve, including the primary. */
   readonly keys: readonly Bytes[];
 }
@@ -50,8 +50,8 @@ export function* recoverAsyncCommit(calls: Calls, primary: PrimaryLock): Part<Re
   // If the transaction committed, the keys of Regions that reported a rollback are left out. A store would refuse a
   // whole commit request because of one rolled-back key.
   const keys = tally.keys.filter((key) => commitTs === 0 || !rolledBack.includes(key));
-  const fate = { startTs, commitTs: commitTs === 0 ? null : commitTs };
-  return { fate, keys: [...keys, primary.primary] };
+  const outcome = { startTs, commitTs: commitTs === 0 ? null : commitTs };
+  return { outcome, keys: [...keys, primary.primary] };
 }
 
 function* check(calls: Calls, keys: readonly Bytes[], tally: Tally): Part<void> {

@@ -7,7 +7,7 @@ import {
   get,
   insert,
   del,
-  meddling,
+  intercept,
   put,
   rollback,
 } from '../../testing/harness/drivers/client-harness.ts';
@@ -49,7 +49,7 @@ describe('an async commit', () => {
     const bench = new ClientHarness(['m']);
     bench.do(1, ASYNC, put('a'), put('x'));
     bench.do(2, begin(), get('x'));
-    bench.meddle = meddling('commit', null, 'hold');
+    bench.meddle = intercept('commit', null, 'hold');
     const { startTs, commitTs } = times(bench.do(1, commit));
     const [prewrite] = bench.callsOf('prewrite');
     expect(prewrite?.minCommitTs).toBeGreaterThan(startTs + 1);
@@ -83,7 +83,7 @@ describe('an async commit', () => {
 
   test('client:A7 A8 needs its second phase where a store cannot say when, as when the bound has passed', () => {
     const bench = new ClientHarness(['m']);
-    bench.meddle = meddling('prewrite', 'x', 'hold');
+    bench.meddle = intercept('prewrite', 'x', 'hold');
     bench.do(1, ASYNC, put('a'), put('x'));
     const op = bench.begin(1, commit);
     bench.run(1900);
@@ -127,7 +127,7 @@ describe('an async commit', () => {
   test('client:A12 A11 falls back once somebody has looked at its first lock', () => {
     const bench = new ClientHarness(['m'], { 'client.rpc-timeout': 30_000 });
     bench.do(1, ASYNC, put('a'), put('x'));
-    bench.meddle = meddling('prewrite', 'x', 'hold');
+    bench.meddle = intercept('prewrite', 'x', 'hold');
     const op = bench.begin(1, commit);
     bench.run(3500);
     expect(bench.do(2, begin(), get('a'))).toEqual(read(null));
@@ -176,7 +176,7 @@ describe('a one-phase commit', () => {
     bench.do(1, begin({ onePc: true, asyncCommit: true }), put('a'));
     const op = bench.begin(2, begin());
     bench.end(op);
-    bench.meddle = meddling('prewrite', null, 'hold');
+    bench.meddle = intercept('prewrite', null, 'hold');
     const ending = bench.begin(1, commit);
     // By the time the prewrite arrives, a read has a timestamp later than the bound.
     bench.run(2500);

@@ -9,10 +9,10 @@ import {
   get,
   insert,
   lock,
-  meddling,
+  intercept,
   put,
   rollback,
-  type Call,
+  type ClientCall,
 } from '../../testing/harness/drivers/client-harness.ts';
 import type { RegionError } from '../raftstore/message.ts';
 
@@ -39,7 +39,7 @@ describe('two-phase commit', () => {
 
   test('client:P2 P4 a key that was inserted and deleted again is only checked, and the next one is the primary', () => {
     const bench = new ClientHarness(['g']);
-    bench.meddle = meddling('commit', null, 'hold');
+    bench.meddle = intercept('commit', null, 'hold');
     bench.do(1, begin(), insert('a'), del('a'), put('b'), put('h'));
     bench.begin(1, commit);
     bench.run(50);
@@ -62,7 +62,7 @@ describe('two-phase commit', () => {
     const bench = new ClientHarness();
     const nothing = { status: 'ok', result: { commitTs: null } };
     expect(bench.do(1, begin(), insert('a'), del('a'), commit)).toMatchObject(nothing);
-    bench.meddle = meddling('commit', null, 'hold');
+    bench.meddle = intercept('commit', null, 'hold');
     bench.do(1, begin(), insert('a'), del('a'), lock('b', 'c'));
     bench.begin(1, commit);
     bench.run(50);
@@ -71,7 +71,7 @@ describe('two-phase commit', () => {
 
   test('client:P7 all prewrites go at once: a secondary can be locked before the primary', () => {
     const bench = new ClientHarness(['m']);
-    bench.meddle = meddling('prewrite', 'a', 'hold');
+    bench.meddle = intercept('prewrite', 'a', 'hold');
     bench.do(1, begin(), put('a'), put('x'));
     bench.begin(1, commit);
     bench.run(50);
@@ -80,7 +80,7 @@ describe('two-phase commit', () => {
 
   test('client:P8 P9 the Region of the primary is committed first and whole; the rest follows the answer', () => {
     const bench = new ClientHarness(['m']);
-    bench.meddle = meddling('commit', 'x', 'hold');
+    bench.meddle = intercept('commit', 'x', 'hold');
     expect(bench.do(1, begin(), put('a'), put('b'), put('x'), commit)).toMatchObject(OK);
     expect(bench.callsOf('commit').map(({ keys }) => keys)).toEqual([['a', 'b'], ['x']]);
     expect(bench.locks()).toEqual({ x: 'a' });
@@ -106,7 +106,7 @@ describe('two-phase commit', () => {
   test('client:P11 a commit timestamp that a reader has overtaken is taken again', () => {
     const bench = new ClientHarness();
     bench.do(1, begin(), put('a'));
-    bench.meddle = meddling('commit', null, 'hold');
+    bench.meddle = intercept('commit', null, 'hold');
     const op = bench.begin(1, commit);
     bench.run(50);
     expect(bench.do(2, begin(), get('a'))).toMatchObject({ result: { value: null } });
@@ -122,7 +122,7 @@ describe('two-phase commit', () => {
     ['an hour and more', 'a', 3_700_000],
   ])('client:P12 a refusal for %s is the end', (_what, key, laterMs) => {
     const bench = new ClientHarness();
-    bench.meddle = ({ request }: Call) => {
+    bench.meddle = ({ request }: ClientCall) => {
       if (request.type !== 'commit') return null;
       const { startTs, commitTs } = request;
       const minCommitTs = commitTs + laterMs * 262_144;
@@ -139,7 +139,7 @@ describe('two-phase commit', () => {
     const bench = new ClientHarness(['g', 'p']);
     bench.do(1, begin(), put('a'), put('h'), put('q'));
     bench.write({ h: '2' });
-    bench.meddle = meddling('prewrite', 'q', 'hold');
+    bench.meddle = intercept('prewrite', 'q', 'hold');
     expect(bench.do(1, commit)).toMatchObject(refusedWith('WriteConflict'));
     bench.run(50);
     expect(bench.locks()).toEqual({});
@@ -178,7 +178,7 @@ describe('two-phase commit', () => {
 
   test('client:P20 of two that lock the same keys the other way round exactly one fails', () => {
     const bench = new ClientHarness(['m']);
-    const isFirst = ({ client, request }: Call) =>
+    const isFirst = ({ client, request }: ClientCall) =>
       request.type === 'prewrite' && request.mutations[0]?.key === (client === 1 ? 'x' : 'a');
     bench.do(1, begin(), put('a'), put('x'));
     bench.do(2, begin(), put('a'), put('x'));
@@ -197,7 +197,7 @@ describe('without an answer', () => {
 
   test('client:U1 U12 the commit of the primary: undetermined, and it counts when it comes', () => {
     const bench = new ClientHarness(['m']);
-    bench.meddle = meddling('commit', 'a', 'hold');
+    bench.meddle = intercept('commit', 'a', 'hold');
     expect(bench.do(1, ...two, commit)).toMatchObject({
       status: 'undetermined',
       why: { type: 'primary-unanswered', primary: 'a' },
@@ -212,7 +212,7 @@ describe('without an answer', () => {
   test('client:U2 U3 the second answer settles it, for better or worse', () => {
     for (const isRolledBack of [false, true]) {
       const bench = new ClientHarness(['m']);
-      bench.meddle = meddling('commit', 'a', 'lose');
+      bench.meddle = intercept('commit', 'a', 'lose');
       const op = bench.begin(1, begin());
       for (const request of [put('a'), put('x')]) bench.do(1, request);
       const committed = bench.begin(1, commit);
@@ -258,14 +258,14 @@ describe('without an answer', () => {
 
   test('client:U8 the commit of a secondary: success', () => {
     const bench = new ClientHarness(['m']);
-    bench.meddle = meddling('commit', 'x', 'lose');
+    bench.meddle = intercept('commit', 'x', 'lose');
     expect(bench.do(1, ...two, commit)).toMatchObject(OK);
   });
 
   test('client:U9 U10 a prewrite: failed for certain and cleaned up, but undetermined where it could commit', () => {
     for (const mode of [{}, { asyncCommit: true } as const]) {
       const bench = new ClientHarness(['m']);
-      bench.meddle = meddling('prewrite', 'x', 'mute');
+      bench.meddle = intercept('prewrite', 'x', 'mute');
       const outcome = bench.do(1, begin(mode), put('a'), put('x'), commit);
       bench.run(100);
       const isAsync = 'asyncCommit' in mode;
@@ -278,7 +278,7 @@ describe('without an answer', () => {
     const bench = new ClientHarness(['m']);
     bench.do(1, begin({ asyncCommit: true }), put('a'), put('x'));
     bench.write({ x: '2' });
-    bench.meddle = meddling('prewrite', 'a', 'lose');
+    bench.meddle = intercept('prewrite', 'a', 'lose');
     expect(bench.do(1, commit)).toMatchObject(refusedWith('WriteConflict'));
   });
 });

@@ -7,7 +7,7 @@ import {
   commit,
   get,
   lock,
-  meddling,
+  intercept,
   put,
   rollback,
 } from '../../testing/harness/drivers/client-harness.ts';
@@ -28,7 +28,7 @@ function stuckBefore(
   const bench = new ClientHarness(['m']);
   bench.write({ a: '0', x: '0' });
   bench.do(1, begin(mode), put('a'), put('x'));
-  bench.meddle = meddling(type, key, 'hold');
+  bench.meddle = intercept(type, key, 'hold');
   const op = bench.begin(1, commit);
   bench.run(20);
   return { bench, op };
@@ -50,7 +50,7 @@ describe('a reader', () => {
     const bench = new ClientHarness(['m']);
     bench.write({ a: '0', x: '0' });
     bench.do(1, begin({ pessimistic: true }), lock('a'), put('a'), put('x'));
-    bench.meddle = meddling('prewrite', 'a', 'hold');
+    bench.meddle = intercept('prewrite', 'a', 'hold');
     const op = bench.begin(1, commit);
     bench.run(20);
     expect(bench.do(2, begin(), get('x'))).toEqual(read('0'));
@@ -69,7 +69,7 @@ describe('a reader', () => {
   test('client:L3 L13 reads through the lock of a committed transaction, whether it can be cleaned up or not', () => {
     const { bench, op } = stuckBefore('commit', 'x');
     expect(bench.end(op)).toMatchObject(OK);
-    bench.meddle = meddling('resolve-lock-lite', null, 'lose');
+    bench.meddle = intercept('resolve-lock-lite', null, 'lose');
     expect(bench.do(2, begin(), get('x'))).toEqual(read('1'));
     expect(bench.locks()).toEqual({ x: 'a' });
   });
@@ -124,7 +124,7 @@ describe('a reader', () => {
   test('client:L8 of the newest value is stopped by the first async commit only', () => {
     const bench = new ClientHarness();
     bench.write({ a: '0' });
-    bench.meddle = meddling('commit', null, 'lose');
+    bench.meddle = intercept('commit', null, 'lose');
     bench.do(1, begin({ asyncCommit: true }), put('a'), commit);
     const op = bench.begin(2, newest('a'));
     bench.run(20);
@@ -133,7 +133,7 @@ describe('a reader', () => {
     bench.meddle = () => null;
     const [first] = bench.callsOf('commit');
     if (first !== undefined) bench.store.ask(first);
-    bench.meddle = meddling('commit', null, 'lose');
+    bench.meddle = intercept('commit', null, 'lose');
     bench.do(3, begin({ asyncCommit: true }), put('a', '3'), commit);
     const from = bench.now;
     expect(bench.end(op)).toMatchObject({ result: { pairs: [['a', '1']] } });
@@ -268,7 +268,7 @@ describe('the locks of others', () => {
   test('client:S4 S9 the primary says when, and is not asked twice', () => {
     const { bench, op } = stuckBefore('commit', 'x');
     const { result } = bench.end(op) as unknown as { result: { commitTs: number } };
-    bench.meddle = meddling('resolve-lock-lite', null, 'lose');
+    bench.meddle = intercept('resolve-lock-lite', null, 'lose');
     bench.do(2, begin(), get('x'), commit, begin(), get('x'));
     expect(bench.callsOf('check-txn-status').length).toBe(1);
     const commitTs = bench.callsOf('resolve-lock-lite').map((each) => each.commitTs);
@@ -292,7 +292,7 @@ describe('the locks of others', () => {
     const { bench } = stuckBefore('commit', null);
     bench.do(2, begin({ pessimistic: true }), lock('b'), put('b'), put('x', '2'));
     const from = bench.now;
-    bench.meddle = meddling('commit', 'a', 'lose');
+    bench.meddle = intercept('commit', 'a', 'lose');
     expect(bench.do(2, commit)).toMatchObject(OK);
     expect(bench.now - from).toBeLessThan(30_000);
     bench.run(50);
@@ -303,7 +303,7 @@ describe('the locks of others', () => {
   test('client:S8 met locks of one transaction go in one request for each Region', () => {
     const bench = new ClientHarness(['m']);
     bench.do(1, begin(), put('a'), put('b'), put('c'), put('x'));
-    bench.meddle = meddling('commit', null, 'lose');
+    bench.meddle = intercept('commit', null, 'lose');
     bench.begin(1, commit);
     bench.run(4000);
     bench.meddle = () => null;
@@ -314,7 +314,7 @@ describe('the locks of others', () => {
     const large = new ClientHarness();
     const keys = Array.from({ length: 600 }, (_, i) => put(`k${i}`));
     large.do(1, begin(), ...keys);
-    large.meddle = meddling('commit', null, 'lose');
+    large.meddle = intercept('commit', null, 'lose');
     large.begin(1, commit);
     large.run(4000);
     large.do(2, begin(), get('k5'));
@@ -325,7 +325,7 @@ describe('the locks of others', () => {
 
   test('client:S10 S11 S12 an expired pessimistic lock goes without a mark, and its owner may lock again', () => {
     const bench = new ClientHarness(['m']);
-    bench.meddle = meddling('txn-heart-beat', null, 'lose');
+    bench.meddle = intercept('txn-heart-beat', null, 'lose');
     bench.do(1, begin({ pessimistic: true }), lock('a'));
     bench.run(5000);
     expect(bench.do(2, begin({ pessimistic: true }), lock('a'))).toMatchObject(OK);
@@ -338,7 +338,7 @@ describe('the locks of others', () => {
   test('client:S13 N6 before garbage is collected nothing older is locked: rolled back, or committed where it must be', () => {
     const bench = new ClientHarness(['m']);
     bench.write({ a: '0', x: '0', b: '0', y: '0' });
-    bench.meddle = meddling('commit', null, 'lose');
+    bench.meddle = intercept('commit', null, 'lose');
     bench.do(1, begin(), put('a'), put('x'));
     bench.begin(1, commit);
     bench.do(2, begin({ asyncCommit: true }), put('b'), put('y'), commit);
@@ -364,7 +364,7 @@ describe('conflicts', () => {
 
     bench.do(1, begin(), put('a'));
     bench.do(2, begin(), put('a', '2'));
-    bench.meddle = meddling('commit', null, 'hold');
+    bench.meddle = intercept('commit', null, 'hold');
     bench.begin(2, commit);
     bench.run(20);
     const from = bench.now;

@@ -8,7 +8,7 @@ import {
   get,
   insert,
   lock,
-  meddling,
+  intercept,
   put,
   rollback,
 } from '../../testing/harness/drivers/client-harness.ts';
@@ -62,7 +62,7 @@ describe('a statement that locks', () => {
     const bench = new ClientHarness(['m']);
     bench.write({ a: '0', x: '0' });
     bench.do(1, PESSIMISTIC, get('a'));
-    bench.meddle = meddling('acquire-pessimistic-lock', null, 'hold');
+    bench.meddle = intercept('acquire-pessimistic-lock', null, 'hold');
     const op = bench.begin(1, lock('a', 'x'));
     bench.run(10);
     bench.meddle = () => null;
@@ -183,7 +183,7 @@ describe('the end of a pessimistic transaction', () => {
     [false, OK],
   ])('client:X17 its lock was lost; somebody has written: %s', (isWritten, end) => {
     const bench = new ClientHarness();
-    bench.meddle = meddling('txn-heart-beat', null, 'lose');
+    bench.meddle = intercept('txn-heart-beat', null, 'lose');
     bench.do(1, PESSIMISTIC, lock('a'), put('a'));
     bench.run(5000);
     bench.do(2, PESSIMISTIC, lock('a'), put('a', '2'), isWritten ? commit : rollback);
@@ -275,7 +275,7 @@ describe('lifetimes', () => {
   test('client:T7 an optimistic transaction has heartbeats from 32 MiB on', () => {
     for (const mib of [1, 33]) {
       const bench = new ClientHarness(['m']);
-      bench.meddle = meddling('commit', 'a', 'hold');
+      bench.meddle = intercept('commit', 'a', 'hold');
       bench.do(1, begin(), put('a', 'x'.repeat(mib * 1024 * 1024)));
       bench.begin(1, commit);
       bench.run(3000);
@@ -299,7 +299,7 @@ describe('lifetimes', () => {
     };
     expect(beats(isGone, 3000)).toEqual([1, 0]);
     const [, after] = beats(
-      (bench) => (bench.meddle = meddling('txn-heart-beat', null, 'lose')),
+      (bench) => (bench.meddle = intercept('txn-heart-beat', null, 'lose')),
       60_000,
     );
     expect(after).toBe(0);

@@ -5,7 +5,7 @@ import {
   ClientHarness,
   commit,
   get,
-  meddling,
+  intercept,
   put,
 } from '../../testing/harness/drivers/client-harness.ts';
 import type { RegionError } from '../raftstore/message.ts';
@@ -42,7 +42,7 @@ test('client:R2 keys that still lie in one Region are sent again as they are', (
 test('client:R3 the part with the primary goes first again, the others before anybody is answered', () => {
   const bench = new ClientHarness();
   bench.do(1, begin(), put('a'), put('h'), put('x'));
-  bench.meddle = meddling('commit', null, 'hold');
+  bench.meddle = intercept('commit', null, 'hold');
   const op = bench.begin(1, commit);
   bench.run(50);
   bench.split('g');

@@ -5,7 +5,7 @@ import {
   ClientHarness,
   commit,
   get,
-  meddling,
+  intercept,
   put,
 } from '../../testing/harness/drivers/client-harness.ts';
 
@@ -20,7 +20,7 @@ function benchWith(rule: string): ClientHarness {
 
 test('M21 commits the other keys before the primary', () => {
   const bench = benchWith('mut:M21');
-  bench.meddle = meddling('commit', 'a', 'hold');
+  bench.meddle = intercept('commit', 'a', 'hold');
   bench.begin(1, commit);
   bench.run(50);
   expect(bench.locks()).toEqual({ a: 'a' });
@@ -28,7 +28,7 @@ test('M21 commits the other keys before the primary', () => {
 
 test('M22 commits below a read that came before the prewrite', () => {
   const bench = benchWith('txn/commit-ts-after-prewrite');
-  bench.meddle = meddling('prewrite', null, 'hold');
+  bench.meddle = intercept('prewrite', null, 'hold');
   const op = bench.begin(1, commit);
   bench.run(20);
   const begun = bench.do(2, begin());
@@ -42,7 +42,7 @@ test('M22 commits below a read that came before the prewrite', () => {
 
 test('M23 rolls a key back whose primary is committed', () => {
   const bench = benchWith('mut:M23');
-  bench.meddle = meddling('commit', 'x', 'lose');
+  bench.meddle = intercept('commit', 'x', 'lose');
   expect(bench.do(1, commit)).toMatchObject({ status: 'ok' });
   bench.run(4000);
   expect(bench.do(2, begin(), get('x'))).toMatchObject({ result: { value: '0' } });

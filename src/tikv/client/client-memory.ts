@@ -1,34 +1,35 @@
 // Caches the outcomes of transactions whose locks a client has encountered. (client-go: txnkv/txnlock/lock_resolver.go
 // saveResolved)
 
-import type { Fate } from './wait.ts';
+import type { TxnOutcome } from './wait.ts';
 
 /** The maximum number of outcomes that a client caches. (client-go: ResolvedCacheSize) */
-const FATES_KEPT = 2048;
+const RESOLVED_CACHE_SIZE = 2048;
 
 export class ClientMemory {
   /** Ordered oldest first. */
-  readonly #fates: Map<number, Fate>;
+  readonly #outcomes: Map<number, TxnOutcome>;
 
-  constructor(saved: readonly Fate[] = []) {
-    this.#fates = new Map(saved.map((fate) => [fate.startTs, fate]));
+  constructor(saved: readonly TxnOutcome[] = []) {
+    this.#outcomes = new Map(saved.map((outcome) => [outcome.startTs, outcome]));
   }
 
-  learnFate(fate: Fate): void {
-    this.#fates.set(fate.startTs, fate);
-    const [oldest] = this.#fates.keys();
-    if (this.#fates.size > FATES_KEPT && oldest !== undefined) this.#fates.delete(oldest);
+  learnOutcome(outcome: TxnOutcome): void {
+    this.#outcomes.set(outcome.startTs, outcome);
+    const [oldest] = this.#outcomes.keys();
+    if (this.#outcomes.size > RESOLVED_CACHE_SIZE && oldest !== undefined)
+      this.#outcomes.delete(oldest);
   }
 
-  forgetFate(startTs: number): void {
-    this.#fates.delete(startTs);
+  forgetOutcome(startTs: number): void {
+    this.#outcomes.delete(startTs);
   }
 
-  fateOf(startTs: number): Fate | null {
-    return this.#fates.get(startTs) ?? null;
+  outcomeOf(startTs: number): TxnOutcome | null {
+    return this.#outcomes.get(startTs) ?? null;
   }
 
-  save(): Fate[] {
-    return [...this.#fates.values()];
+  save(): TxnOutcome[] {
+    return [...this.#outcomes.values()];
   }
 }

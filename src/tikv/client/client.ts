@@ -38,11 +38,17 @@ import { RegionCache, type CachedRegion } from './region-cache.ts';
 import { isRaw, type ClientOutcome, type ClientRequest } from './request.ts';
 import { leaveSilentLeader, tryEveryReplica } from './rules.ts';
 import { RunningOperation, type SavedOperation } from './running.ts';
-import { Session, type SavedSession } from './session.ts';
+import { ClientSession, type SavedSession } from './session.ts';
 import { HEALTH_TIMER, StoreHealth, type HealthCheck } from './store-health.ts';
 import { timeoutOf } from './timeouts.ts';
 import type { OpenTxn } from './transaction.ts';
-import { type Answer, type Fate, type Reach, type StoreRequest, type Wait } from './wait.ts';
+import {
+  type WaitResult,
+  type TxnOutcome,
+  type Reach,
+  type StoreRequest,
+  type Wait,
+} from './wait.ts';
 
 /** The maximum number of concurrent operations. Any more fail immediately. */
 const OPERATIONS_MAX = 1024;
@@ -67,7 +73,7 @@ export interface ClientOptions {
 interface Saved {
   readonly nextCall: number;
   readonly cache: readonly CachedRegion[];
-  readonly memory: readonly Fate[];
+  readonly memory: readonly TxnOutcome[];
   readonly pdCache: ReturnType<PdCache['save']>;
   readonly labels: readonly StoreLabel[];
   readonly unreachable: readonly StoreId[];
@@ -81,20 +87,20 @@ interface Saved {
 /**
  * Identifies the part of an operation that is waiting for an answer. An operation can have several concurrent parts.
  */
-interface Asker {
+interface WaitingPart {
   readonly running: RunningOperation;
   readonly part: number;
 }
 
 const callTimer = (call: number) => `call/${call}`;
-const sleepTimer = ({ running, part }: Asker) => `sleep/${running.op}/${part}`;
+const sleepTimer = ({ running, part }: WaitingPart) => `sleep/${running.op}/${part}`;
 
-export class Client {
+export class KvClient {
   readonly #options: ClientOptions;
   readonly #cache: RegionCache;
   readonly #memory: ClientMemory;
   readonly #running = new Map<number, RunningOperation>();
-  readonly #session: Session;
+  readonly #session: ClientSession;
   readonly #pd: PdClient;
   readonly #pdCache: PdCache;
   readonly #health: StoreHealth;
@@ -111,7 +117,7 @@ export class Client {
     this.#options = options;
     this.#cache = new RegionCache(state?.cache);
     this.#memory = new ClientMemory(state?.memory);
-    this.#session = new Session(state?.session);
+    this.#session = new ClientSession(state?.session);
     const patience = () => microsOf(options.settings['client.rpc-timeout']);
     this.#pd = new PdClient({ patience, ...options }, state?.pd);
     this.#pdCache = new PdCache(options.sink, (call) => this.#askRoutinely(call), state?.pdCache);
@@ -167,7 +173,7 @@ export class Client {
   /**
    * Carries out what an operation has yielded. Returns the answer, or null if a message or a timer will bring it later.
    */
-  #carryOut(asker: Asker, wait: Wait): Answer | null {
+  #carryOut(asker: WaitingPart, wait: Wait): WaitResult | null {
     const done = { type: 'done' } as const;
     const { now } = this.#options.sink;
     switch (wait.type) {
@@ -203,13 +209,13 @@ export class Client {
         if (changed !== null) this.#emit(changed);
         return { type: 'open-txn', txn: this.#session.txn };
       }
-      case 'recall-fate':
-        return { type: 'fate', fate: this.#memory.fateOf(wait.startTs) };
-      case 'learn-fate':
-        this.#memory.learnFate(wait.fate);
+      case 'recall-outcome':
+        return { type: 'txn-outcome', outcome: this.#memory.outcomeOf(wait.startTs) };
+      case 'learn-outcome':
+        this.#memory.learnOutcome(wait.outcome);
         return done;
-      case 'forget-fate':
-        this.#memory.forgetFate(wait.startTs);
+      case 'forget-outcome':
+        this.#memory.forgetOutcome(wait.startTs);
         return done;
       case 'avoid-store':
         if (this.#tracksHealth(asker.running.request)) this.#health.onFailure(wait.store);
@@ -244,7 +250,7 @@ export class Client {
   // ---- sending requests -----------------------------------------------------------------------------------
 
   /** Finds a key's Region in the cache. PD is asked only on a miss or a reload, so most requests never involve it. */
-  #locate(asker: Asker, wait: Extract<Wait, { type: 'locate' }>): Answer | null {
+  #locate(asker: WaitingPart, wait: Extract<Wait, { type: 'locate' }>): WaitResult | null {
     const cached = this.#cache.locate(wait.key);
     if (cached !== null && !wait.reloads)
       return { type: 'located', region: cached.region, leader: cached.leader, cached: true };
@@ -252,7 +258,7 @@ export class Client {
   }
 
   /** Sends a request to one replica. It carries the Region's epoch, so that the store can detect an outdated route. */
-  #callStore(asker: Asker, wait: Extract<Wait, { type: 'call' }>): null {
+  #callStore(asker: WaitingPart, wait: Extract<Wait, { type: 'call' }>): null {
     const { running } = asker;
     const { region, peer, request, attempt, cached } = wait;
     const { settings, broken } = this.#options;
@@ -275,13 +281,13 @@ export class Client {
     return null;
   }
 
-  #callPd(asker: Asker, call: PdCall, atMostMs = Infinity): null {
+  #callPd(asker: WaitingPart, call: PdCall, atMostMs = Infinity): null {
     const timeoutMs = Math.min(atMostMs, this.#options.settings['client.rpc-timeout']);
     this.#pd.send(this.#beginCall(asker, microsOf(timeoutMs)), call);
     return null;
   }
 
-  #beginCall({ running, part }: Asker, timeout: Micros): number {
+  #beginCall({ running, part }: WaitingPart, timeout: Micros): number {
     const { sink } = this.#options;
     const call = this.#nextCall++;
     running.calls.set(part, call);
@@ -308,7 +314,7 @@ export class Client {
   }
 
   /** Resumes the part that is waiting for this call. An answer that arrives after the timeout is ignored. */
-  #endCall(call: number, answer: Answer | PdAnswer): void {
+  #endCall(call: number, answer: WaitResult | PdAnswer): void {
     for (const running of this.#running.values())
       for (const part of running.calls.keys()) {
         if (running.calls.get(part) !== call) continue;
@@ -319,11 +325,11 @@ export class Client {
   }
 
   /** Converts an answer from PD into the form that operations expect, and caches the Region if it contains one. */
-  #toAnswer(answer: Answer | PdAnswer): Answer {
+  #toAnswer(answer: WaitResult | PdAnswer): WaitResult {
     if (answer.type === 'tso') return { type: 'timestamp', timestamp: answer.timestamp };
     if (answer.type === 'gc-state') return { type: 'pd-answer', answer };
     if (answer.type === 'get-all-stores') return { type: 'done' };
-    if (answer.type !== 'get-region') return answer as Answer;
+    if (answer.type !== 'get-region') return answer as WaitResult;
     const { region, leader } = answer;
     if (region === null) return { type: 'refused', reason: 'it knows no Region for the key' };
     this.#insert({ region, leader });
@@ -334,7 +340,7 @@ export class Client {
     if (this.#cache.insert(cached)) this.#emit({ type: 'client/region-cached', ...cached });
   }
 
-  #resume({ running, part }: Asker, answer: Answer): void {
+  #resume({ running, part }: WaitingPart, answer: WaitResult): void {
     running.feed(part, answer);
     this.#advance(running);
   }
@@ -385,7 +391,7 @@ export class Client {
     if (!this.#pd.onUnreachable(to, call)) this.onSendFailed(call);
   }
 
-  #backOff(asker: Asker, wait: Extract<Wait, { type: 'back-off' }>): null {
+  #backOff(asker: WaitingPart, wait: Extract<Wait, { type: 'back-off' }>): null {
     const { kind, attempt, error } = wait;
     const drawn = waitMs(kind, attempt, this.#options.rng);
     const ms = Math.max(1, Math.min(drawn, wait.atMostMs ?? Infinity));
@@ -394,7 +400,7 @@ export class Client {
     return this.#sleep(asker, ms);
   }
 
-  #sleep(asker: Asker, ms: number): null {
+  #sleep(asker: WaitingPart, ms: number): null {
     const { sink } = this.#options;
     asker.running.sleeps.set(asker.part, ms);
     sink.timer(sleepTimer(asker), sink.now + microsOf(ms));
@@ -523,7 +529,7 @@ export class Client {
    * Called when a part of a commit reaches a step. With a trap at this step the client loses power, and otherwise a
    * step-by-step commit is held. If the client has yet to lock the primary or report the outcome, only this part pauses.
    */
-  #reach({ running, part }: Asker, wait: Reach): Answer | null {
+  #reach({ running, part }: WaitingPart, wait: Reach): WaitResult | null {
     const { step, startTs, follows = false } = wait;
     if (this.#trap !== step && !running.stopsAt(wait)) return { type: 'done' };
     const isEarly = follows || (step === 'before-secondary-commit' && !running.isReported);

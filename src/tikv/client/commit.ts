@@ -31,14 +31,14 @@ import { Ended, failed, inBackground, quietly, type Part } from './wait.ts';
  */
 const COMMIT_TS_GAP_MAX = 3_600_000;
 
-export interface Committed {
+export interface CommitResult {
   /** The commit timestamp, or null if there was nothing to write. */
   readonly commitTs: number | null;
   readonly path: CommitPath;
 }
 
 /** Commits the transaction's buffered writes. If that certainly fails, its locks are rolled back in the background. */
-export function* commit(calls: Calls, open: OpenTxn): Part<Committed> {
+export function* commit(calls: Calls, open: OpenTxn): Part<CommitResult> {
   yield* releaseStrays(calls.anew(), open);
   const mutations = mutationsOf(open);
   if (mutations.length === 0) return { commitTs: null, path: '2pc' };
@@ -68,7 +68,7 @@ function* prewriteAndCommit(
   calls: Calls,
   txn: Committing,
   earlyTs: number | null,
-): Part<Committed> {
+): Part<CommitResult> {
   const { startTs, mutations } = txn;
   yield* prewriteAll(calls, txn);
   const locked = mutations.filter(({ op }) => op !== 'CheckNotExists');

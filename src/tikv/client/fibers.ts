@@ -5,9 +5,9 @@
 import { drain } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
 import type { ClientOutcome } from './request.ts';
-import type { Answer, Fork, Operation, Part, Wait } from './wait.ts';
+import type { WaitResult, Fork, OperationBody, Part, Wait } from './wait.ts';
 
-export interface Asked {
+export interface FiberRequest {
   readonly fiber: number;
   readonly wait: Wait;
 }
@@ -31,13 +31,13 @@ type Step = IteratorResult<Wait | Fork, unknown>;
 
 export class Fibers {
   readonly #fibers = new Map<number, Fiber>();
-  readonly #asked: Asked[] = [];
+  readonly #asked: FiberRequest[] = [];
   readonly #dropped: number[] = [];
   #next = 0;
   /** The operation's outcome. Background parts may still be running. */
   outcome: ClientOutcome | null = null;
 
-  constructor(body: Operation) {
+  constructor(body: OperationBody) {
     this.#start(body, null);
   }
 
@@ -46,7 +46,7 @@ export class Fibers {
   }
 
   /** Returns the next request that a part has yielded, or null if all parts are waiting. */
-  take(): Asked | null {
+  take(): FiberRequest | null {
     return this.#asked.shift() ?? null;
   }
 
@@ -55,7 +55,7 @@ export class Fibers {
     return drain(this.#dropped);
   }
 
-  feed(id: number, answer: Answer): void {
+  feed(id: number, answer: WaitResult): void {
     const fiber = this.#fibers.get(id);
     assert(fiber !== undefined, 'the part that gets an answer is at work');
     this.#go(fiber, () => fiber.body.next(answer));

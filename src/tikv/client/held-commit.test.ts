@@ -7,7 +7,7 @@ import {
   get,
   insert,
   lock,
-  meddling,
+  intercept,
   put,
 } from '../../testing/harness/drivers/client-harness.ts';
 import { COMMIT_STEPS, type CommitStep } from './commit-step.ts';
@@ -131,7 +131,7 @@ test('a uniqueness check that the primary waits for is not held', () => {
   const answer = { type: 'prewrite', minCommitTs: 0, onePcCommitTs: 0 } as const;
   held.do(1, get('z'));
   held.split('y');
-  held.meddle = meddling('prewrite', 'm', { answer });
+  held.meddle = intercept('prewrite', 'm', { answer });
   expect(held.stepTo().result).toEqual(ALL);
 });
 

@@ -14,7 +14,7 @@ import { clock, isKept, Ended, inBackground, type Part } from './wait.ts';
 
 const INTERVAL_MS = MANAGED_LOCK_TTL / 2;
 
-interface Kept {
+interface HeartbeatTarget {
   readonly startTs: number;
   readonly primary: Bytes;
   /** Identifies this series of heartbeats. It ends when the open transaction names another series, or none. */
@@ -22,10 +22,10 @@ interface Kept {
 }
 
 /** Starts the heartbeats in the background. */
-export function* keepAlive(calls: Calls, kept: Kept): Part<void> {
-  const { startTs, heartbeat } = kept;
+export function* keepAlive(calls: Calls, target: HeartbeatTarget): Part<void> {
+  const { startTs, heartbeat } = target;
   yield { type: 'note', startTs, change: { heartbeat } };
-  yield* inBackground(beat(calls, kept));
+  yield* inBackground(beat(calls, target));
 }
 
 /**
@@ -40,7 +40,7 @@ function* nextTick(last: Micros): Part<Micros> {
   return last + interval;
 }
 
-function* beat(calls: Calls, { startTs, primary, heartbeat }: Kept): Part<void> {
+function* beat(calls: Calls, { startTs, primary, heartbeat }: HeartbeatTarget): Part<void> {
   let tick = yield* clock();
   for (let failures = 0; failures <= HEARTBEAT_FAILURES_MAX;) {
     if (isOn(steadyHeartbeats, calls.broken)) tick = yield* nextTick(tick);

@@ -3,7 +3,7 @@
 // pkg/workload/core.go; its generators: uniform, hotspot, sequential)
 
 import { PEOPLE } from '../../base/people.ts';
-import { below, luck, pick, type Rng } from '../../base/rng.ts';
+import { below, chance, pick, type Rng } from '../../base/rng.ts';
 import { SECOND, type Micros } from '../ids.ts';
 import type { RawClientRequest, TxnClientRequest } from './request.ts';
 
@@ -116,8 +116,8 @@ export function nextRequest(running: RunningLoad, rng: Rng): RawClientRequest {
   const { load, done, hotFrom } = running;
   const any = below(rng, KEYS);
   const hot = hotFrom + below(rng, HOT_KEYS);
-  const isHot = luck(rng, HOT_PER_MILLION);
-  const reads = luck(rng, READS_PER_MILLION);
+  const isHot = chance(rng, HOT_PER_MILLION);
+  const reads = chance(rng, READS_PER_MILLION);
   const letter = pick(rng, ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h']);
   const value = `${letter}${digits(done, 6)}`;
   switch (load.kind) {

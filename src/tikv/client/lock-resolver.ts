@@ -16,17 +16,17 @@ import type { ClientTxnEvent } from './event.ts';
 import { RESOLVE_LOCK_LITE_BELOW } from './limits.ts';
 import type { Calls } from './region-request.ts';
 import { recheckOutcome } from './rules.ts';
-import { failed, inBackground, type Fate, type Part } from './wait.ts';
+import { failed, inBackground, type TxnOutcome, type Part } from './wait.ts';
 
 export const LOCKED = { type: 'refused', error: 'KeyIsLocked' } as const;
 
-export type MetLock = Extract<PlainTxnError, { kind: 'KeyIsLocked' }>;
+export type EncounteredLock = Extract<PlainTxnError, { kind: 'KeyIsLocked' }>;
 type Checked = Extract<TxnAnswer, { type: 'check-txn-status' }>;
 
 /** The status of a lock's transaction, according to its primary key. */
 type Status =
   /** The transaction has committed or rolled back, and the locks on `keys` still have to be resolved. */
-  | { readonly type: 'over'; readonly fate: Fate; readonly keys: readonly Bytes[] }
+  | { readonly type: 'over'; readonly outcome: TxnOutcome; readonly keys: readonly Bytes[] }
   /**
    * The pessimistic lock has expired or names an outdated primary. It can be removed, though its transaction may still
    * be running.
@@ -60,7 +60,7 @@ interface Resolution {
 }
 
 interface Found {
-  readonly lock: MetLock;
+  readonly lock: EncounteredLock;
   readonly status: Status;
 }
 
@@ -70,7 +70,7 @@ interface Found {
  */
 export function* resolveLocks(
   calls: Calls,
-  locks: readonly MetLock[],
+  locks: readonly EncounteredLock[],
   by: Resolver,
 ): Part<Resolution> {
   for (const { key, primary, lockVersion } of locks) {
@@ -93,12 +93,12 @@ export function* resolveLocks(
   return resolution;
 }
 
-const obstacleOf = ({ lockVersion, key }: MetLock): string => `lock/${lockVersion}/${key}`;
+const obstacleOf = ({ lockVersion, key }: EncounteredLock): string => `lock/${lockVersion}/${key}`;
 
 const eventFields = ({ startTs }: Caller, key: Bytes, lockTs: number) => ({ startTs, key, lockTs });
 
-function settledEvent(by: Resolver, lock: MetLock, status: Status): ClientTxnEvent {
-  const commitTs = status.type === 'over' ? status.fate.commitTs : null;
+function settledEvent(by: Resolver, lock: EncounteredLock, status: Status): ClientTxnEvent {
+  const commitTs = status.type === 'over' ? status.outcome.commitTs : null;
   const outcome = commitTs === null ? 'rolled-back' : 'committed';
   const what = eventFields(by, lock.key, lock.lockVersion as number);
   // Forcing a transaction to commit later lets a reader ignore its lock, but a writer still has to wait for the lock.
@@ -115,14 +115,14 @@ function summary(found: readonly Found[], { callerStartTs, forRead }: Resolver):
     const lockTs = lock.lockVersion as number;
     if (status.type === 'alive' || (status.type === 'pushed' && !forRead))
       waitMs = Math.min(waitMs ?? status.ttlMs, status.ttlMs);
-    else if (status.type === 'over' && isVisible(status.fate, callerStartTs))
+    else if (status.type === 'over' && isVisible(status.outcome, callerStartTs))
       committed.push(lockTs);
     else passed.push(lockTs);
   }
   return { waitMs, passed, committed };
 }
 
-const isVisible = ({ commitTs }: Fate, readTs: PlainTs): boolean =>
+const isVisible = ({ commitTs }: TxnOutcome, readTs: PlainTs): boolean =>
   commitTs !== null && commitTs <= tsOf(readTs);
 
 // ---- finding a transaction's status --------------------------------------------------------------------------
@@ -135,7 +135,7 @@ interface StatusQuery {
 }
 
 /** Returns the status of the lock's transaction, from the client's cache or by asking the primary key. */
-function* statusOf(calls: Calls, lock: MetLock, query: StatusQuery): Part<Status> {
+function* statusOf(calls: Calls, lock: EncounteredLock, query: StatusQuery): Part<Status> {
   const status = yield* lookUpStatus(calls, lock, query);
   if (status !== null) return status;
   // The transaction began an async commit but fell back to two phases, so its primary alone decides after all.
@@ -144,9 +144,13 @@ function* statusOf(calls: Calls, lock: MetLock, query: StatusQuery): Part<Status
 }
 
 /** Makes one attempt to find the status. Returns null if an async commit has fallen back to two phases. */
-function* lookUpStatus(calls: Calls, lock: MetLock, query: StatusQuery): Part<Status | null> {
+function* lookUpStatus(
+  calls: Calls,
+  lock: EncounteredLock,
+  query: StatusQuery,
+): Part<Status | null> {
   const known = yield* cachedOutcome(calls, lock);
-  if (known !== null) return { type: 'over', fate: known, keys: [lock.key] };
+  if (known !== null) return { type: 'over', outcome: known, keys: [lock.key] };
   if (mustAskPrimary(calls, lock, query.now)) return yield* checkTxnStatus(calls, lock, query);
   const rolledBack = { startTs: lock.lockVersion as number, commitTs: null };
   return yield* cacheOutcome(rolledBack, [lock.key]);
@@ -156,7 +160,11 @@ function* lookUpStatus(calls: Calls, lock: MetLock, query: StatusQuery): Part<St
  * Asks the primary for the transaction's status. If the primary's prewrite has not arrived, the client retries until
  * the lock that it met expires, and then has the primary rolled back.
  */
-function* checkTxnStatus(calls: Calls, lock: MetLock, query: StatusQuery): Part<Status | null> {
+function* checkTxnStatus(
+  calls: Calls,
+  lock: EncounteredLock,
+  query: StatusQuery,
+): Part<Status | null> {
   const { by, now, forceSyncCommit = false } = query;
   const lockTs = lock.lockVersion as number;
   const ttl = lock.lockTtl as number;
@@ -202,7 +210,7 @@ function* checkTxnStatus(calls: Calls, lock: MetLock, query: StatusQuery): Part<
  */
 function* statusOfLockedPrimary(
   calls: Calls,
-  lock: MetLock,
+  lock: EncounteredLock,
   checked: Checked,
   { now, forceSyncCommit }: StatusQuery,
 ): Part<Status | null> {
@@ -212,14 +220,14 @@ function* statusOfLockedPrimary(
   if (leftMs > 0 || !isAsyncCommit)
     return { type: checked.minCommitTsPushed ? 'pushed' : 'alive', ttlMs: Math.max(1, leftMs) };
   const recovered = yield* recoverAsyncCommit(calls, must(checked.lock, 'the lock of the primary'));
-  return recovered === null ? null : yield* cacheOutcome(recovered.fate, recovered.keys);
+  return recovered === null ? null : yield* cacheOutcome(recovered.outcome, recovered.keys);
 }
 
 /**
  * A primary without a lock normally means that the transaction has committed or rolled back. If the client met only a
  * pessimistic lock, however, the store may have left the outcome open.
  */
-function* statusOfUnlockedPrimary(lock: MetLock, checked: Checked): Part<Status> {
+function* statusOfUnlockedPrimary(lock: EncounteredLock, checked: Checked): Part<Status> {
   const { action } = checked;
   const isCommitted = checked.commitTs !== 0;
   const isLeftOpen =
@@ -237,14 +245,15 @@ function* statusOfUnlockedPrimary(lock: MetLock, checked: Checked): Part<Status>
  * client has cached. The client therefore discards a cached commit if the lock's min_commit_ts is above the commit
  * timestamp, or if the lock is still there after an attempt to resolve it.
  */
-function* cachedOutcome(calls: Calls, lock: MetLock): Part<Fate | null> {
+function* cachedOutcome(calls: Calls, lock: EncounteredLock): Part<TxnOutcome | null> {
   const startTs = lock.lockVersion as number;
-  const answer = yield { type: 'recall-fate', startTs };
-  const fate = answer.type === 'fate' ? answer.fate : null;
-  if (fate === null || fate.commitTs === null || !isOn(recheckOutcome, calls.broken)) return fate;
-  const isPushed = lock.lockType !== 'PessimisticLock' && tsOf(lock.minCommitTs) > fate.commitTs;
-  if (!isPushed && !calls.backoffer.hasRetried(obstacleOf(lock))) return fate;
-  yield { type: 'forget-fate', startTs };
+  const answer = yield { type: 'recall-outcome', startTs };
+  const outcome = answer.type === 'txn-outcome' ? answer.outcome : null;
+  if (outcome === null || outcome.commitTs === null || !isOn(recheckOutcome, calls.broken))
+    return outcome;
+  const isPushed = lock.lockType !== 'PessimisticLock' && tsOf(lock.minCommitTs) > outcome.commitTs;
+  if (!isPushed && !calls.backoffer.hasRetried(obstacleOf(lock))) return outcome;
+  yield { type: 'forget-outcome', startTs };
   return null;
 }
 
@@ -252,16 +261,16 @@ function* cachedOutcome(calls: Calls, lock: MetLock): Part<Fate | null> {
  * Returns true unless `primaryDecides` is switched off or replaced. Without that rule, the client assumes that the
  * transaction of an expired secondary lock has been rolled back.
  */
-function mustAskPrimary(calls: Calls, lock: MetLock, now: Ts): boolean {
+function mustAskPrimary(calls: Calls, lock: EncounteredLock, now: Ts): boolean {
   const expiresAt = physicalOf(lock.lockVersion as number) + (lock.lockTtl as number);
   if (lock.key === lock.primary || expiresAt > physicalOf(now)) return true;
   const mayResolveNow = holds(primaryDecides, { primaryStatus: 'unknown' }, calls.broken);
   return !mayResolveNow;
 }
 
-function* cacheOutcome(fate: Fate, keys: readonly Bytes[]): Part<Status> {
-  yield { type: 'learn-fate', fate };
-  return { type: 'over', fate, keys };
+function* cacheOutcome(outcome: TxnOutcome, keys: readonly Bytes[]): Part<Status> {
+  yield { type: 'learn-outcome', outcome };
+  return { type: 'over', outcome, keys };
 }
 
 // ---- resolving the locks -------------------------------------------------------------------------------------
@@ -271,34 +280,37 @@ function* cacheOutcome(fate: Fate, keys: readonly Bytes[]): Part<Status> {
  * For a large one, it asks the store to resolve all of that transaction's locks in the Region.
  */
 function* cleanUp(calls: Calls, found: readonly Found[]): Part<void> {
-  const small = new Map<Fate['startTs'], { readonly fate: Fate; readonly keys: Bytes[] }>();
+  const small = new Map<
+    TxnOutcome['startTs'],
+    { readonly outcome: TxnOutcome; readonly keys: Bytes[] }
+  >();
   for (const { lock, status } of found) {
     if (lock.lockType === 'PessimisticLock') {
       const isGone = status.type === 'unlocked' && lock.key === lock.primary;
       if ((status.type === 'unlocked' || status.type === 'over') && !isGone)
         yield* unlock(calls, lock);
     } else if (status.type === 'over' && status.keys.length > 0) {
-      const { fate, keys } = status;
+      const { outcome, keys } = status;
       if (keys.length === 1 && (lock.txnSize as number) >= RESOLVE_LOCK_LITE_BELOW)
-        yield* resolveAll(calls, fate, lock.key);
+        yield* resolveAll(calls, outcome, lock.key);
       else {
-        const met = small.get(fate.startTs) ?? { fate, keys: [] };
-        small.set(fate.startTs, met);
+        const met = small.get(outcome.startTs) ?? { outcome, keys: [] };
+        small.set(outcome.startTs, met);
         met.keys.push(...keys);
       }
     }
   }
-  for (const { fate, keys } of small.values()) yield* resolveKeys(calls, fate, keys);
+  for (const { outcome, keys } of small.values()) yield* resolveKeys(calls, outcome, keys);
 }
 
 /** Resolves all of the transaction's locks in the Region that contains `key`. */
-function* resolveAll(calls: Calls, { startTs, commitTs }: Fate, key: Bytes): Part<void> {
+function* resolveAll(calls: Calls, { startTs, commitTs }: TxnOutcome, key: Bytes): Part<void> {
   const txns = [{ startTs, commitTs: commitTs ?? 0 }];
   yield* calls.send(encodeKey(key), { type: 'resolve-lock', txns, scanKey: null, keys: null });
 }
 
-function resolveKeys(calls: Calls, fate: Fate, keys: readonly Bytes[]): Part<void> {
-  const { startTs, commitTs } = fate;
+function resolveKeys(calls: Calls, outcome: TxnOutcome, keys: readonly Bytes[]): Part<void> {
+  const { startTs, commitTs } = outcome;
   return forAllKeys(calls, [...new Set(keys)].toSorted(), {
     primary: null,
     make: (own) => ({
@@ -311,7 +323,7 @@ function resolveKeys(calls: Calls, fate: Fate, keys: readonly Bytes[]): Part<voi
 }
 
 /** Removes one pessimistic lock, without affecting the outcome of its transaction. */
-function* unlock(calls: Calls, lock: MetLock): Part<void> {
+function* unlock(calls: Calls, lock: EncounteredLock): Part<void> {
   const { key } = lock;
   yield* calls.send(encodeKey(key), {
     type: 'pessimistic-rollback',
@@ -334,7 +346,7 @@ export function* resolveLocksForGc(calls: Calls, locks: readonly ScannedLock[]):
   const found: Found[] = [];
   for (const info of locks) {
     // A time to live of 0 makes the lock count as expired.
-    const lock: MetLock = { kind: 'KeyIsLocked', ...info, lockTtl: 0 };
+    const lock: EncounteredLock = { kind: 'KeyIsLocked', ...info, lockTtl: 0 };
     found.push({ lock, status: yield* statusOf(calls, lock, { by, now: TS_MAX }) });
   }
   yield* cleanUp(calls, found);

@@ -12,13 +12,13 @@ import { operation } from './operation.ts';
 import { RegionCache } from './region-cache.ts';
 import type { ClientOutcome, ClientRequest } from './request.ts';
 import { newTxn, type OpenTxn } from './transaction.ts';
-import type { Answer, StoreRequest, StoreResponse, Wait } from './wait.ts';
+import type { WaitResult, StoreRequest, StoreResponse, Wait } from './wait.ts';
 import type { TxnRequest } from '../txn/request.ts';
 
 type Call = Extract<Wait, { type: 'call' }>;
 
 /** Fake stores that simply keep what they are sent, and a PD that knows every Region. */
-class HandCluster {
+class FakeCluster {
   readonly data = new Map<string, string>();
   readonly locks = new Set<string>();
   readonly calls: string[] = [];
@@ -65,7 +65,7 @@ class HandCluster {
     return must(outcome, 'the end of the operation');
   }
 
-  #answer(wait: Wait): Answer {
+  #answer(wait: Wait): WaitResult {
     switch (wait.type) {
       case 'locate': {
         const cached = this.cache.locate(wait.key);
@@ -96,12 +96,12 @@ class HandCluster {
     }
   }
 
-  #call(call: Call): Answer {
+  #call(call: Call): WaitResult {
     this.before(call);
     const { region, request } = call;
     this.calls.push(`${request.type} r${region.id}`);
     const now = this.regions.find(({ id }) => id === region.id);
-    const fail = (error: RegionError): Answer => ({ type: 'region-error', error });
+    const fail = (error: RegionError): WaitResult => ({ type: 'region-error', error });
     if (now === undefined) return fail({ type: 'RegionNotFound', regionId: region.id });
     if (now.epoch.version !== region.epoch.version) {
       const currentRegions = this.regions.filter((each) => regionsOverlap(each, region));
@@ -161,8 +161,8 @@ const pairsOf = (outcome: ClientOutcome): string =>
     ? outcome.result.pairs.map(([key]) => key).join('')
     : outcome.status;
 
-function lettered(cuts: readonly string[]): HandCluster {
-  const cluster = new HandCluster(cuts.map(encodeRawKey));
+function lettered(cuts: readonly string[]): FakeCluster {
+  const cluster = new FakeCluster(cuts.map(encodeRawKey));
   for (const letter of LETTERS) cluster.data.set(letter, '1');
   return cluster;
 }
@@ -202,7 +202,7 @@ describe('a commit', () => {
   });
 
   test('locks Region by Region, and commits the Region of the primary first', () => {
-    const cluster = new HandCluster(['d', 'm'].map(encodeKey));
+    const cluster = new FakeCluster(['d', 'm'].map(encodeKey));
     const outcome = cluster.run({ type: 'commit', name: null }, context(['a', 'b', 'e', 'z']));
     expect(outcome).toMatchObject({ status: 'ok' });
     expect(cluster.calls).toEqual([
@@ -220,7 +220,7 @@ describe('a commit', () => {
     'frees every key though Regions split under it, seed %i',
     (seed) => {
       const rng: Rng = newRng(seed, 'splits');
-      const cluster = new HandCluster([encodeKey('m')]);
+      const cluster = new FakeCluster([encodeKey('m')]);
       cluster.before = () => {
         if (below(rng, 2) === 0) cluster.split(encodeKey(pick(rng, LETTERS)));
       };
@@ -234,7 +234,7 @@ describe('a commit', () => {
 
 describe('the cache', () => {
   test('takes no older description in place of a newer one', () => {
-    const { regions, cache } = new HandCluster([]);
+    const { regions, cache } = new FakeCluster([]);
     const [region] = regions;
     if (region === undefined) return expect.fail('no Region');
     const newer = { ...region, epoch: { confVer: 3, version: 1 } };

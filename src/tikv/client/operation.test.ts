@@ -7,24 +7,24 @@ import { encodeRawKey } from '../raftstore/raw-codec.ts';
 import type { Peer, Region } from '../raftstore/region.ts';
 import { operation } from './operation.ts';
 import type { ClientOutcome, ClientRequest } from './request.ts';
-import type { Answer, Wait } from './wait.ts';
+import type { WaitResult, Wait } from './wait.ts';
 
 const region = firstRegion(3);
 const [p1, p2, p3] = region.peers as [Peer, Peer, Peer];
-const located = (leader: Peer | null = p1): Answer => ({
+const located = (leader: Peer | null = p1): WaitResult => ({
   type: 'located',
   region,
   leader,
   cached: true,
 });
-const error = (error: RegionError): Answer => ({ type: 'region-error', error });
+const error = (error: RegionError): WaitResult => ({ type: 'region-error', error });
 const notLeader = (leader: Peer | null) => error({ type: 'NotLeader', regionId: 1, leader });
 const PUT: ClientRequest = { type: 'put', key: 'a', value: '1' };
 const GET: ClientRequest = { type: 'get', key: 'a' };
-const putDone: Answer = { type: 'response', response: { type: 'raw-put' } };
+const putDone: WaitResult = { type: 'response', response: { type: 'raw-put' } };
 
 /** Feeds the answers in order, and completes waits and cache changes immediately. Returns the requests and the outcome. */
-function play(request: ClientRequest, answers: readonly Answer[], maxBackoff = 20_000) {
+function play(request: ClientRequest, answers: readonly WaitResult[], maxBackoff = 20_000) {
   const asked: string[] = [];
   const left = [...answers];
   const outcome = drive(operation(request, maxBackoff), (wait) => {
@@ -41,7 +41,7 @@ function short(wait: Wait): string {
   return wait.type;
 }
 
-function answerAtOnce(wait: Wait): Answer | null {
+function answerAtOnce(wait: Wait): WaitResult | null {
   if (wait.type === 'back-off') return { type: 'waited', ms: 100 };
   return wait.type === 'call' || wait.type === 'locate' ? null : { type: 'done' };
 }
@@ -59,7 +59,7 @@ test('an unknown leader is guessed, and remembered once it has answered', () => 
 });
 
 describe('definite refusals are tried again', () => {
-  const cases: [string, readonly Answer[], readonly string[]][] = [
+  const cases: [string, readonly WaitResult[], readonly string[]][] = [
     ['NotLeader with a leader: at once', [notLeader(p3)], ['leader s3', 'call s3']],
     [
       'NotLeader without: the next replica, after a wait',
@@ -182,8 +182,13 @@ describe('ends', () => {
 test('a scan goes from Region to Region until it has enough', () => {
   const left: Region = { ...region, endKey: encodeRawKey('m') };
   const right: Region = { ...region, id: 2, startKey: encodeRawKey('m') };
-  const at = (region: Region): Answer => ({ type: 'located', region, leader: p1, cached: true });
-  const pairs = (...keys: string[]): Answer => ({
+  const at = (region: Region): WaitResult => ({
+    type: 'located',
+    region,
+    leader: p1,
+    cached: true,
+  });
+  const pairs = (...keys: string[]): WaitResult => ({
     type: 'response',
     response: { type: 'raw-scan', pairs: keys.map((key) => [key, key] as const) },
   });

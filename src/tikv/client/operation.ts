@@ -30,7 +30,7 @@ import {
   failed,
   inBackground,
   quietly,
-  type Operation,
+  type OperationBody,
   type Part,
 } from './wait.ts';
 
@@ -40,7 +40,7 @@ export function operation(
   maxBackoffMs: number,
   txn: OpenTxn | null = null,
   broken: Broken = [],
-): Operation {
+): OperationBody {
   const calls = new Calls(new Backoffer(maxBackoffMs, broken));
   calls.path = chosenPath(request, broken);
   return outcomeOf(run(calls, request, txn));
@@ -53,7 +53,7 @@ function chosenPath(request: ClientRequest, broken: Broken): Calls['path'] {
   return isObeyed ? (request.read ?? null) : null;
 }
 
-function* outcomeOf(part: Part<ClientResult>): Operation {
+function* outcomeOf(part: Part<ClientResult>): OperationBody {
   try {
     return { status: 'ok', result: yield* part };
   } catch (end) {

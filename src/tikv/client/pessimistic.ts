@@ -13,7 +13,7 @@ import { batchesOf, forAllKeys, sendBatch, type Batch } from './batches.ts';
 import type { CallError } from './failure.ts';
 import { keepAlive } from './keep-alive.ts';
 import { MANAGED_LOCK_TTL, STATEMENT_RETRIES_AT_ONCE } from './limits.ts';
-import { resolveLocks, type MetLock } from './lock-resolver.ts';
+import { resolveLocks, type EncounteredLock } from './lock-resolver.ts';
 import type { Calls } from './region-request.ts';
 import { releaseUnansweredLocks } from './rules.ts';
 import { keysOf, withRows, type HeldLock, type OpenTxn } from './transaction.ts';
@@ -210,7 +210,7 @@ class Attempt {
    * the statement may not wait any longer.
    */
   *#resolve(calls: Calls, errors: readonly PlainTxnError[]): Part<void> {
-    const locks: MetLock[] = [];
+    const locks: EncounteredLock[] = [];
     for (const error of errors) {
       if (error.kind !== 'KeyIsLocked') throw failed({ type: 'txn-refused', error });
       locks.push(error);

@@ -10,7 +10,7 @@ import { certainOutcome } from '../txn/protocol-rules.ts';
 import type { PrewriteRequest } from '../txn/request.ts';
 import { batchesOf, sendBatch, type Batch } from './batches.ts';
 import { TTL_REFRESHED_TXN_SIZE } from './limits.ts';
-import { LOCKED, resolveLocks, type MetLock } from './lock-resolver.ts';
+import { LOCKED, resolveLocks, type EncounteredLock } from './lock-resolver.ts';
 import type { Calls, Target } from './region-request.ts';
 import type { CommitPath } from './request.ts';
 import { keysOf, type KeyMutation } from './transaction.ts';
@@ -200,7 +200,7 @@ function* handleErrors(
   errors: readonly PlainTxnError[],
 ): Part<void> {
   const { startTs } = txn;
-  const locks: MetLock[] = [];
+  const locks: EncounteredLock[] = [];
   for (const error of errors) {
     if (error.kind === 'MaxTimestampNotSynced')
       return yield* calls.backOff('maxTsNotSynced', { type: 'refused', error: error.kind });
@@ -216,7 +216,7 @@ function* handleErrors(
   if (waitMs !== null) yield* calls.backOff('txnLock', LOCKED, waitMs);
 }
 
-const newerLock = (startTs: number, lock: MetLock): PlainTxnError => ({
+const newerLock = (startTs: number, lock: EncounteredLock): PlainTxnError => ({
   kind: 'WriteConflict',
   startTs,
   conflictStartTs: lock.lockVersion,

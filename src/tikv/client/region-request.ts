@@ -25,14 +25,14 @@ import { singleChoiceSelector } from './single-choice-selector.ts';
 import {
   Ended,
   isRead,
-  type Answer,
+  type WaitResult,
   type Part,
   type StoreRequest,
   type StoreResponse,
   type Wait,
 } from './wait.ts';
 
-export type GcState = Extract<Answer, { type: 'pd-answer' }>['answer'];
+export type GcAnswer = Extract<WaitResult, { type: 'pd-answer' }>['answer'];
 
 export interface Answered {
   readonly response: StoreResponse;
@@ -45,7 +45,7 @@ export interface Target {
   readonly isRetry: boolean;
 }
 
-export type Located = Extract<Answer, { type: 'located' }>;
+export type Located = Extract<WaitResult, { type: 'located' }>;
 
 /** Makes and retries the calls of one operation, or of one of its concurrent parts. */
 export class Calls {
@@ -171,7 +171,7 @@ export class Calls {
   }
 
   /** Asks PD about garbage collection. */
-  *gcState(call: Extract<Wait, { type: 'ask-pd' }>['call']): Part<GcState> {
+  *gcState(call: Extract<Wait, { type: 'ask-pd' }>['call']): Part<GcAnswer> {
     for (;;) {
       const answer = yield { type: 'ask-pd', call };
       if (answer.type === 'pd-answer') return answer.answer;
@@ -216,7 +216,7 @@ export class Calls {
 }
 
 /** Returns why it is unknown whether a failed request was executed, or null if it certainly was not. */
-function doubtOf(answer: Answer, { storeId }: Peer): Doubt | null {
+function doubtOf(answer: WaitResult, { storeId }: Peer): Doubt | null {
   const node = storeNode(storeId);
   if (answer.type === 'timed-out') return { type: 'timed-out', node };
   return answer.type === 'region-error' && answer.error.type === 'UndeterminedResult'

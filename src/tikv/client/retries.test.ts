@@ -6,7 +6,7 @@ import {
   commit,
   get,
   lock,
-  meddling,
+  intercept,
   put,
   rollback,
 } from '../../testing/harness/drivers/client-harness.ts';
@@ -35,7 +35,7 @@ function withLocks(key: string, broken: string[]) {
   });
   bench.broken.rules = broken;
   bench.do(1, begin(), put('a'), put('x'));
-  bench.meddle = meddling('commit', key, 'lose');
+  bench.meddle = intercept('commit', key, 'lose');
   bench.begin(1, commit);
   bench.run(20);
   return bench;
@@ -51,7 +51,7 @@ test.each<[string, ClientRequest[], ClientHarness['meddle']]>([
   [
     'KeyNotInRegion',
     WRITE,
-    meddling('prewrite', null, { refuse: { type: 'KeyNotInRegion' } as RegionError }),
+    intercept('prewrite', null, { refuse: { type: 'KeyNotInRegion' } as RegionError }),
   ],
   [
     'NotLeader',
@@ -69,12 +69,12 @@ test.each<[string, ClientRequest[], ClientHarness['meddle']]>([
     WRITE,
     ({ region }) => ({ refuse: { type: 'EpochNotMatch', currentRegions: [region] } }),
   ],
-  ['KeyIsLocked', WRITE, meddling('resolve-lock-lite', null, EXPIRED)],
-  ['CommitTsExpired', [begin(), put('a'), commit], meddling('commit', null, EXPIRED)],
+  ['KeyIsLocked', WRITE, intercept('resolve-lock-lite', null, EXPIRED)],
+  ['CommitTsExpired', [begin(), put('a'), commit], intercept('commit', null, EXPIRED)],
   [
     'WriteConflict',
     [begin({ pessimistic: true }), lock('a')],
-    meddling('acquire-pessimistic-lock', null, CONFLICT),
+    intercept('acquire-pessimistic-lock', null, CONFLICT),
   ],
 ])('an operation that keeps getting %s gives up', (error, requests, meddle) => {
   const [bounded, unbounded] = [[], ['client/bound-retries']].map((broken) => {
@@ -92,7 +92,7 @@ test('a client forgets a commit that the primary’s lock contradicts', () => {
     // Client 2 learns of the commit, as if from a replica that is then lost with all its entries.
     const { commitTs } = bench.calls.at(-1)!.request as { commitTs: number };
     const answer = { type: 'check-txn-status', lockTtl: 0, commitTs } as TxnAnswer;
-    bench.meddle = meddling('check-txn-status', null, { answer });
+    bench.meddle = intercept('check-txn-status', null, { answer });
     bench.do(2, begin(), get('x'), rollback);
     bench.meddle = () => null;
     // Client 3 pushes the lock above that commit, and then the lock expires.

@@ -4,11 +4,11 @@
 import type { Plain } from '../../base/plain.ts';
 import type { Broken } from '../rules/rule.ts';
 import { COMMIT_STEPS, type CommitStep } from './commit-step.ts';
-import { Fibers, type Asked } from './fibers.ts';
+import { Fibers, type FiberRequest } from './fibers.ts';
 import { operation } from './operation.ts';
 import type { ClientOutcome, ClientRequest } from './request.ts';
 import type { OpenTxn } from './transaction.ts';
-import type { Answer, Reach } from './wait.ts';
+import type { WaitResult, Reach } from './wait.ts';
 
 interface OperationStart {
   readonly op: number;
@@ -23,7 +23,7 @@ interface OperationStart {
 type ByPart<T> = readonly (readonly [part: number, T])[];
 
 export interface SavedOperation extends OperationStart {
-  readonly answers: ByPart<Answer>;
+  readonly answers: ByPart<WaitResult>;
   readonly calls: ByPart<number>;
   readonly sleeps: ByPart<number>;
   readonly held: ByPart<Reach>;
@@ -35,7 +35,7 @@ export interface SavedOperation extends OperationStart {
 export class RunningOperation {
   readonly #start: OperationStart;
   readonly #parts: Fibers;
-  readonly #answers: (readonly [number, Answer])[] = [];
+  readonly #answers: (readonly [number, WaitResult])[] = [];
   /** Maps each part that is waiting for a response to the id of its call. */
   readonly calls: Map<number, number>;
   /** Maps each sleeping part to the length of its sleep in milliseconds. */
@@ -91,12 +91,12 @@ export class RunningOperation {
     return this.stops.includes(step) && !isCheck && !isAhead;
   }
 
-  feed(part: number, answer: Answer): void {
+  feed(part: number, answer: WaitResult): void {
     this.#answers.push([part, answer]);
     this.#parts.feed(part, answer);
   }
 
-  take(): Asked | null {
+  take(): FiberRequest | null {
     return this.#parts.take();
   }
 

@@ -6,7 +6,7 @@ import type { RegionError } from '../raftstore/message.ts';
 import type { Peer, Region } from '../raftstore/region.ts';
 import type { BackoffKind } from './backoff.ts';
 import type { CallError } from './failure.ts';
-import type { Answer, Part, ReadContext } from './wait.ts';
+import type { WaitResult, Part, ReadContext } from './wait.ts';
 
 export interface Choice {
   readonly peer: Peer;
@@ -44,12 +44,12 @@ export const isBehind = (current: readonly Region[], cached: Region): boolean =>
 
 export const refused = (error: RegionError['type']): CallError => ({ type: 'refused', error });
 
-export const unanswered = ({ type }: Answer, node: NodeId): CallError => ({
+export const unanswered = ({ type }: WaitResult, node: NodeId): CallError => ({
   type: type === 'unreachable' ? type : 'timed-out',
   node,
 });
 
-export const pdError = (answer: Answer): CallError =>
+export const pdError = (answer: WaitResult): CallError =>
   answer.type === 'refused'
     ? { type: 'pd-refused', reason: answer.reason }
     : unanswered(answer, PD_NODE);

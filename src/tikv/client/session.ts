@@ -24,7 +24,7 @@ export interface SavedSession {
   readonly queue: readonly Asked[];
 }
 
-export class Session {
+export class ClientSession {
   #txn: OpenTxn | null;
   /** The session's operation in progress. */
   #running: Running | null;

@@ -7,7 +7,7 @@ import type { Micros } from '../ids.ts';
 import { decodeKey, encodeKey, TXN_RANGE } from '../mvcc/key.ts';
 import { tsOf } from '../mvcc/timestamp.ts';
 import { batchesOf, sendBatch, type Batch } from './batches.ts';
-import { LOCKED, resolveLocks, type MetLock } from './lock-resolver.ts';
+import { LOCKED, resolveLocks, type EncounteredLock } from './lock-resolver.ts';
 import { safePointGoodFor } from './pd-cache.ts';
 import type { Answered, Calls } from './region-request.ts';
 import {
@@ -15,7 +15,7 @@ import {
   withRows,
   type HeldLock,
   type OpenTxn,
-  type Snapshot,
+  type ReadSnapshot,
 } from './transaction.ts';
 import { clock, failed, recall, together, type Part, type StoreResponse } from './wait.ts';
 
@@ -33,7 +33,7 @@ export interface Range {
 
 export class Reader {
   readonly #calls: Calls;
-  readonly #version: Snapshot['version'];
+  readonly #version: ReadSnapshot['version'];
   readonly #passed: Set<number>;
   readonly #committed: Set<number>;
   #values: readonly HeldLock[];
@@ -42,7 +42,7 @@ export class Reader {
   /** The start timestamp by which events name the reader. Under read committed, it is older than the snapshot. */
   readonly #startTs: number;
 
-  constructor(calls: Calls, snapshot: Snapshot, visibleAt: Micros | null, startTs?: number) {
+  constructor(calls: Calls, snapshot: ReadSnapshot, visibleAt: Micros | null, startTs?: number) {
     this.#startTs = startTs ?? (snapshot.version === 'max' ? 0 : snapshot.version);
     this.#calls = calls;
     this.#version = snapshot.version;
@@ -53,7 +53,7 @@ export class Reader {
   }
 
   /** Returns what this reader has cached, so that later reads at the same timestamp can reuse it. */
-  get snapshot(): Snapshot {
+  get snapshot(): ReadSnapshot {
     return {
       version: this.#version,
       values: this.#values.slice(-VALUES_KEPT),
@@ -182,7 +182,7 @@ export class Reader {
     return found;
   }
 
-  *#resolve(calls: Calls, locks: readonly MetLock[]): Part<void> {
+  *#resolve(calls: Calls, locks: readonly EncounteredLock[]): Part<void> {
     const by = { startTs: this.#startTs, callerStartTs: this.#version, forRead: true };
     const resolution = yield* resolveLocks(calls, locks, by);
     for (const startTs of resolution.passed) this.#passed.add(startTs);
@@ -281,7 +281,7 @@ function nextStartKey(endKey: Bytes, to: Bytes): Bytes | null {
 }
 
 /** Returns the locks that a response reports, and throws if it contains any other error. */
-function locksIn(response: StoreResponse): MetLock[] {
+function locksIn(response: StoreResponse): EncounteredLock[] {
   const errors =
     response.type === 'refused'
       ? response.errors

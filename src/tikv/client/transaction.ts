@@ -8,7 +8,7 @@ import type { MutationOp } from '../txn/request.ts';
 import type { TxnMode } from './request.ts';
 
 /** A buffered write. A null value deletes the key. */
-export interface Write {
+export interface BufferedWrite {
   readonly key: Bytes;
   readonly value: Bytes | null;
   /** The transaction inserted this key, so the key must not already exist in the store. */
@@ -32,7 +32,7 @@ export interface OpenTxn {
   readonly visibleAt: Micros | null;
   readonly mode: TxnMode;
   /** The writes that are buffered until the commit, sorted by key. */
-  readonly writes: readonly Write[];
+  readonly writes: readonly BufferedWrite[];
   /** The locked keys, in order. An optimistic transaction only lists them here, and locks them when it commits. */
   readonly locks: readonly HeldLock[];
   /** The keys that a failed statement may have locked without knowing, because its request went unanswered. */
@@ -43,11 +43,11 @@ export interface OpenTxn {
   readonly forUpdateTs: number;
   /** Identifies the heartbeat task that keeps the primary's lock alive. It is 0 if none is running. */
   readonly heartbeat: number;
-  readonly snapshot: Snapshot;
+  readonly snapshot: ReadSnapshot;
 }
 
 /** Caches the values and transaction outcomes that reads at one timestamp have found. */
-export interface Snapshot {
+export interface ReadSnapshot {
   readonly version: PlainTs;
   readonly values: readonly HeldLock[];
   /** These transactions cannot commit at or before this timestamp, so reads ignore their locks. */
@@ -56,7 +56,7 @@ export interface Snapshot {
   readonly committed: readonly number[];
 }
 
-export const newSnapshot = (version: PlainTs): Snapshot => ({
+export const newSnapshot = (version: PlainTs): ReadSnapshot => ({
   version,
   values: [],
   passed: [],
@@ -87,7 +87,7 @@ export function withRows<T extends { readonly key: Bytes }>(
  * Returns the buffer with this write added. If the transaction inserted the key earlier, the new write also counts as
  * an insert, so the commit still checks that the key did not exist.
  */
-export function withWrite(txn: OpenTxn, write: Write): readonly Write[] {
+export function withWrite(txn: OpenTxn, write: BufferedWrite): readonly BufferedWrite[] {
   const before = txn.writes.find(({ key }) => key === write.key);
   return withRows(txn.writes, [
     { ...write, isInsert: write.isInsert || before?.isInsert === true },

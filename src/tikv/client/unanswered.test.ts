@@ -8,7 +8,7 @@ import {
   get,
   insert,
   lock,
-  meddling,
+  intercept,
   put,
   rollback,
 } from '../../testing/harness/drivers/client-harness.ts';
@@ -21,7 +21,7 @@ function splitAfter(how: 'mute' | 'lose', mode: TxnMode, broken: readonly string
   const bench = new ClientHarness();
   bench.broken.rules = broken;
   bench.do(1, begin(mode), put('a'), put('x'));
-  bench.meddle = meddling('prewrite', null, how);
+  bench.meddle = intercept('prewrite', null, how);
   const op = bench.begin(1, commit);
   bench.run(50);
   bench.split('m');
@@ -51,7 +51,7 @@ test('a one-phase commit that never arrived goes on in two phases', () => {
 test('a refused commit proves nothing once the record of the primary is collected', () => {
   const bench = new ClientHarness();
   bench.do(1, begin(), put('a'));
-  bench.meddle = meddling('commit', 'a', 'mute');
+  bench.meddle = intercept('commit', 'a', 'mute');
   const op = bench.begin(1, commit);
   bench.run(50);
   bench.meddle = ({ client }) => (client === 1 ? 'lose' : null);
@@ -68,7 +68,7 @@ test('an async commit whose check fails in another Region cannot be committed by
     const bench = new ClientHarness(['m']);
     bench.broken.rules = broken;
     bench.write({ x: '0' });
-    bench.meddle = meddling('rollback', null, 'lose');
+    bench.meddle = intercept('rollback', null, 'lose');
     const requests = [begin({ asyncCommit: true }), put('a'), insert('x'), del('x'), commit];
     expect(bench.do(1, ...requests).status).toBe('failed');
     bench.run(4000);
@@ -83,8 +83,8 @@ test.each([commit, rollback])('$type releases a lock whose answer was lost', (en
     bench.broken.rules = broken;
     bench.do(1, begin({ pessimistic: true }), lock('a'));
     bench.meddle = (call) =>
-      meddling('acquire-pessimistic-lock', 'x', 'mute')(call) ??
-      meddling('pessimistic-rollback', 'x', 'unreachable')(call);
+      intercept('acquire-pessimistic-lock', 'x', 'mute')(call) ??
+      intercept('pessimistic-rollback', 'x', 'unreachable')(call);
     expect(bench.do(1, lock('x')).status).toBe('failed');
     bench.run(60_000);
     bench.meddle = () => null;

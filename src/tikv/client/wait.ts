@@ -33,7 +33,7 @@ export const isRead = (request: StoreRequest): boolean =>
 export type ReadContext = Pick<RequestContext, 'read' | 'isUnchecked'>;
 
 /** A transaction's final outcome. A null `commitTs` means that it was rolled back. */
-export interface Fate {
+export interface TxnOutcome {
   readonly startTs: number;
   readonly commitTs: number | null;
 }
@@ -92,9 +92,9 @@ export type Wait =
   /** An operation that is a whole transaction has ended one of its steps. The session takes it as a request of its own. */
   | { readonly type: 'did'; readonly request: ClientRequest; readonly outcome: ClientOutcome }
   /** Does this client know what became of a transaction? */
-  | { readonly type: 'recall-fate'; readonly startTs: number }
-  | { readonly type: 'learn-fate'; readonly fate: Fate }
-  | { readonly type: 'forget-fate'; readonly startTs: number }
+  | { readonly type: 'recall-outcome'; readonly startTs: number }
+  | { readonly type: 'learn-outcome'; readonly outcome: TxnOutcome }
+  | { readonly type: 'forget-outcome'; readonly startTs: number }
   | { readonly type: 'avoid-store'; readonly store: StoreId }
   /** What has this client heard from PD, where does it live, and which stores does it avoid? */
   | { readonly type: 'recall' }
@@ -115,7 +115,7 @@ type GcCall = Extract<
   }
 >;
 
-export type Answer =
+export type WaitResult =
   | {
       readonly type: 'located';
       readonly region: Region;
@@ -137,7 +137,7 @@ export type Answer =
   /** The session's; null: none is open. */
   | { readonly type: 'open-txn'; readonly txn: OpenTxn | null }
   /** Null: it does not. */
-  | { readonly type: 'fate'; readonly fate: Fate | null }
+  | { readonly type: 'txn-outcome'; readonly outcome: TxnOutcome | null }
   | {
       readonly type: 'recalled';
       readonly heard: HeardFromPd;
@@ -158,8 +158,8 @@ export interface Fork {
   readonly until: 'all' | 'first-failure' | 'first-end' | 'none';
 }
 
-export type Part<T> = Generator<Wait | Fork, T, Answer>;
-export type Operation = Part<ClientOutcome>;
+export type Part<T> = Generator<Wait | Fork, T, WaitResult>;
+export type OperationBody = Part<ClientOutcome>;
 
 export function* clock(): Part<Micros> {
   const answer = yield { type: 'clock' };
@@ -167,7 +167,7 @@ export function* clock(): Part<Micros> {
   return answer.now;
 }
 
-export function* recall(): Part<Extract<Answer, { type: 'recalled' }>> {
+export function* recall(): Part<Extract<WaitResult, { type: 'recalled' }>> {
   const answer = yield { type: 'recall' };
   assert(answer.type === 'recalled', 'a client knows its own state');
   return answer;

@@ -16,7 +16,7 @@ const SEEK_BOUND = 8;
 /**
  * A range of encoded keys without timestamps. It includes `from` and excludes `to`, which is null if there is no end.
  */
-export interface KeyRange {
+export interface EncodedRange {
   readonly from: Bytes;
   readonly to: Bytes | null;
 }
@@ -30,12 +30,12 @@ export interface Scanned {
 class Cursor {
   readonly #snapshot: KvSnapshot;
   readonly #cf: Cf;
-  readonly #range: KeyRange;
+  readonly #range: EncodedRange;
   readonly #reverse: boolean;
   #entries: Iterator<[Bytes, Bytes]>;
   #current: [Bytes, Bytes] | undefined;
 
-  constructor(snapshot: KvSnapshot, cf: Cf, at: { range: KeyRange; reverse: boolean }) {
+  constructor(snapshot: KvSnapshot, cf: Cf, at: { range: EncodedRange; reverse: boolean }) {
     this.#snapshot = snapshot;
     this.#cf = cf;
     this.#range = at.range;
@@ -79,7 +79,7 @@ class Cursor {
 /** Yields each key in the range that has a value or a blocking lock at `options.ts`. */
 export function* scanRange(
   reader: MvccReader,
-  at: { readonly range: KeyRange; readonly reverse: boolean },
+  at: { readonly range: EncodedRange; readonly reverse: boolean },
   options: ReadOptions,
 ): Generator<Scanned> {
   const locks = new Cursor(reader.snapshot, 'lock', at);
@@ -104,7 +104,7 @@ function nearer(a: Bytes | undefined, b: Bytes | undefined, reverse: boolean): B
 }
 
 /** Yields each user key that has a write record in the range, in ascending order. */
-export function* scanKeys(snapshot: KvSnapshot, range: KeyRange): Generator<Bytes> {
+export function* scanKeys(snapshot: KvSnapshot, range: EncodedRange): Generator<Bytes> {
   const writes = new Cursor(snapshot, 'write', { range, reverse: false });
   while (writes.key !== undefined) {
     const encoded = truncateTs(writes.key);

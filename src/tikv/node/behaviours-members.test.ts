@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { ClusterOptions, TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { NodeId } from '../ids.ts';
 import { newMessage, type Message, type MessageType } from '../raft/message.ts';
-import type { WantedChange } from '../raftstore/admin-command.ts';
+import type { RequestedChange } from '../raftstore/admin-command.ts';
 import { ledCluster, put } from '../../testing/harness/drivers/led-cluster.ts';
 
 /** S1 leads a Region on S1 to S3, and PD moves nothing. */
@@ -11,7 +11,7 @@ const led = ({ settings, ...options }: ClusterOptions = {}) =>
   ledCluster({ stores: 4, ...options, settings: { 'replication.max-replicas': 3, ...settings } });
 
 /** Requests a change, and returns why it was refused, or null on success. */
-async function change(w: TestCluster, ...changes: WantedChange[]): Promise<string | null> {
+async function change(w: TestCluster, ...changes: RequestedChange[]): Promise<string | null> {
   const refused = () => w.eventsOf('s1', 'raftstore/admin-refused');
   const before = refused().length;
   await w.admin('s1', { type: 'change-peer', changes });

@@ -219,7 +219,7 @@ describe('a rollback', () => {
     await c.w.run(1500);
     expect(await c.order(SOURCE, beside)).toBeNull();
     await c.merged();
-    const steps = c.w.told.filter(
+    const steps = c.w.emitted.filter(
       ({ node, event }) => node === 's3' && /merge-(prep|roll)|merged/.test(event.type),
     );
     expect(steps.map(({ event }) => event.type.slice('raftstore/'.length))).toEqual([

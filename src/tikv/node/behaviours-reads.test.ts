@@ -5,7 +5,7 @@ import type { ClientRequest, ReadPath } from '../client/request.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageType } from '../raft/message.ts';
 import { boundOf } from '../raftstore/key-space.ts';
-import type { Message } from './message.ts';
+import type { NodeMessage } from './message.ts';
 import { ledCluster, put } from '../../testing/harness/drivers/led-cluster.ts';
 
 const get = (read?: ReadPath): ClientRequest => ({
@@ -15,7 +15,7 @@ const get = (read?: ReadPath): ClientRequest => ({
 });
 const LEASE: ReadPath = { type: 'lease' };
 const ON_S3: ReadPath = { type: 'replica', store: 3 };
-const is = (message: Message, msgType: MessageType): boolean =>
+const is = (message: NodeMessage, msgType: MessageType): boolean =>
   message.type === 'raft' && message.message.msgType === msgType;
 
 /** S1 leads, a = a, and PD moves nothing. */

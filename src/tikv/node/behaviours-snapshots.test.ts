@@ -3,17 +3,17 @@ import { expect, test } from 'vitest';
 import type { ClusterOptions, TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { NodeId } from '../ids.ts';
 import { newMessage } from '../raft/message.ts';
-import type { WantedChange } from '../raftstore/admin-command.ts';
+import type { RequestedChange } from '../raftstore/admin-command.ts';
 import { boundOf } from '../raftstore/key-space.ts';
 import type { Peer } from '../raftstore/region.ts';
-import type { Message } from './message.ts';
+import type { NodeMessage } from './message.ts';
 import { ledCluster, put } from '../../testing/harness/drivers/led-cluster.ts';
 
 /** S1 leads, and PD moves nothing. */
 const led = ({ settings, ...options }: ClusterOptions = {}) =>
   ledCluster({ ...options, settings: { 'replication.max-replicas': 3, ...settings } });
 
-async function change(w: TestCluster, wanted: WantedChange, region = 1): Promise<void> {
+async function change(w: TestCluster, wanted: RequestedChange, region = 1): Promise<void> {
   await w.admin('s1', { type: 'change-peer', changes: [wanted] }, region);
   await w.run(300);
 }
@@ -49,13 +49,13 @@ test('store:N7 a peer that is told that it is gone while it installs a snapshot 
   await w.do(put('a'));
   const members = w.eventsOf('s1', 'raftstore/peer-started')[0]?.region.peers ?? [];
   const fromPeer = members.find(({ storeId }) => storeId === 1) as Peer;
-  const changes: WantedChange[] = [{ do: 'add-learner', store: 4 }];
+  const changes: RequestedChange[] = [{ do: 'add-learner', store: 4 }];
   await w.admin('s1', { type: 'change-peer', changes });
   await w.until(() => w.eventsOf('s4', 'raftstore/snapshot-installing').length > 0, 5000);
   await w.hold('s4');
   const { peer: id = 0 } = w.eventsOf('s4', 'raftstore/peer-created')[0] ?? {};
   const toPeer: Peer = { id, storeId: 4, role: 'Learner' };
-  const gone: Message = {
+  const gone: NodeMessage = {
     type: 'raft',
     regionId: 1,
     regionEpoch: { confVer: 3, version: 1 },
@@ -123,7 +123,7 @@ test('store:G3 a short log is given up when it has waited long enough', async ()
 test('store:N2 a snapshot that was for an earlier peer is ignored', async () => {
   const w = await led({ stores: 4 });
   await w.do(put('a'));
-  const chunks: Message[] = [];
+  const chunks: NodeMessage[] = [];
   w.watch = (_from, _to, message) => {
     if (message.type === 'snapshot-chunk') chunks.push(message);
   };

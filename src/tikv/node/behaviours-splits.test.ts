@@ -2,11 +2,11 @@
 import { describe, expect, test } from 'vitest';
 import type { ClusterOptions, TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { Micros, NodeId } from '../ids.ts';
-import type { WantedSplit } from '../raftstore/admin-command.ts';
+import type { SplitOptions } from '../raftstore/admin-command.ts';
 import { boundOf } from '../raftstore/key-space.ts';
 import { ledCluster, put } from '../../testing/harness/drivers/led-cluster.ts';
 
-const at = (...keys: string[]): { type: 'split' } & WantedSplit => ({
+const at = (...keys: string[]): { type: 'split' } & SplitOptions => ({
   type: 'split',
   policy: 'usekey',
   keys: keys.map((key) => boundOf('raw', key)),

@@ -2,7 +2,7 @@
 
 import type { Rng } from '../../base/rng.ts';
 import { clonePlain, type Plain } from '../../base/plain.ts';
-import { Client } from '../client/client.ts';
+import { KvClient } from '../client/client.ts';
 import { firstLoadOp, LOAD_TIMER, LoadRunner } from '../client/load-runner.ts';
 import { Relay, type SavedRelay } from '../client/outside.ts';
 import type { Settings } from '../config.ts';
@@ -12,7 +12,7 @@ import type { StoreLabel } from '../pd/message.ts';
 import { firstCall } from './call-ids.ts';
 import type { NodeCommand } from './command.ts';
 import type { TikvEvent } from './event.ts';
-import type { Message } from './message.ts';
+import type { NodeMessage } from './message.ts';
 import type { Node, NodeInput, NodeOutput } from './node.ts';
 
 interface Saved {
@@ -40,8 +40,8 @@ export class ClientNode implements Node {
   readonly #rng: Rng;
   readonly #settings: Settings;
   readonly #broken: { rules: readonly string[] };
-  readonly #out = new Outbox<Message, TikvEvent>();
-  readonly #client: Client;
+  readonly #out = new Outbox<NodeMessage, TikvEvent>();
+  readonly #client: KvClient;
   readonly #load: LoadRunner;
   readonly #relay: Relay;
 
@@ -54,7 +54,7 @@ export class ClientNode implements Node {
     this.#broken = { rules: options.broken };
     const sink = this.#out;
     const first = firstCall(incarnation);
-    this.#client = new Client(
+    this.#client = new KvClient(
       { sink, settings, rng, labels, firstCall: first, broken: this.#broken },
       state?.client,
     );
@@ -117,7 +117,7 @@ export class ClientNode implements Node {
     if (command.name === 'resolved-ts.enable') this.#client.refresh();
   }
 
-  #onMessage(from: NodeId, message: Message): void {
+  #onMessage(from: NodeId, message: NodeMessage): void {
     const { type } = message;
     this.#client.onHeardFrom(from);
     if (type !== 'kv-response' && type !== 'txn-response' && type !== 'pd-response') return;
@@ -126,7 +126,7 @@ export class ClientNode implements Node {
     else this.#client.onKvResponse(message);
   }
 
-  #onSendFailed(to: NodeId, message: Message): void {
+  #onSendFailed(to: NodeId, message: NodeMessage): void {
     const { type } = message;
     if (type !== 'kv-request' && type !== 'txn-request' && type !== 'pd-request') return;
     if (this.#relay.onSendFailed(message.id)) return;

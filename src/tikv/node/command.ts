@@ -4,7 +4,7 @@
 import type { Micros, RegionId } from '../ids.ts';
 import type { SettingName } from '../config.ts';
 import type { AdminRequest } from '../raftstore/admin-command.ts';
-import type { Usage } from '../raftstore/message.ts';
+import type { DiskFullness } from '../raftstore/message.ts';
 import type { PdCommand } from '../pd/command.ts';
 import type { StoreLabel } from '../pd/message.ts';
 import type { CommitStep } from '../client/commit-step.ts';
@@ -35,7 +35,7 @@ export type NodeCommand =
   /** A client moves: it now prefers the replicas on stores with these labels. */
   | { readonly type: 'set-labels'; readonly labels: readonly StoreLabel[] }
   /** The disk of a store lacks room, or has it again. */
-  | { readonly type: 'disk-usage'; readonly usage: Usage }
+  | { readonly type: 'disk-usage'; readonly usage: DiskFullness }
   /** PD itself is asked for something. */
   | { readonly type: 'pd'; readonly request: PdCommand }
   | { readonly type: 'configure'; readonly name: SettingName; readonly value: number | boolean };

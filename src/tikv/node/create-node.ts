@@ -2,12 +2,12 @@
 // own.
 
 import { assert, assertNever, must } from '../../base/assert.ts';
-import type { Streams } from '../../base/rng.ts';
+import type { RngStreams } from '../../base/rng.ts';
 import type { Plain } from '../../base/plain.ts';
 import type { Settings } from '../config.ts';
 import { parseNodeId, type NodeId } from '../ids.ts';
 import type { StoreLabel } from '../pd/message.ts';
-import type { Usage } from '../raftstore/message.ts';
+import type { DiskFullness } from '../raftstore/message.ts';
 import { ClientNode } from './client-node.ts';
 import type { Node } from './node.ts';
 import { PdMemberNode } from './pd-member-node.ts';
@@ -16,7 +16,7 @@ import { StoreNode } from './store-node.ts';
 
 export interface NodeOptions {
   readonly id: NodeId;
-  readonly streams: Streams;
+  readonly streams: RngStreams;
   /** Counts the node's boots, starting at 1. Each incarnation has its own random stream. */
   readonly incarnation: number;
   readonly settings: Settings;
@@ -27,7 +27,7 @@ export interface NodeOptions {
   /** Rules that are broken on purpose. */
   readonly broken?: readonly string[];
   /** How full a store's disk is when it starts. */
-  readonly diskUsage?: Usage;
+  readonly diskUsage?: DiskFullness;
   /** The result of `save()`, from which the node resumes. Without it, the node waits to be booted. */
   readonly saved?: Plain;
 }

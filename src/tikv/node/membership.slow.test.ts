@@ -4,10 +4,10 @@ import { QUIET_PD } from '../../storm/run/quiet-pd.ts';
 import { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { ClientRequest } from '../client/request.ts';
 import type { NodeId } from '../ids.ts';
-import type { Message } from './message.ts';
+import type { NodeMessage } from './message.ts';
 import { newMessage } from '../raft/message.ts';
 import type { Peer } from '../raftstore/region.ts';
-import type { WantedChange } from '../raftstore/admin-command.ts';
+import type { RequestedChange } from '../raftstore/admin-command.ts';
 
 const put = (key: string, value: string): ClientRequest => ({ type: 'put', key, value });
 
@@ -22,7 +22,7 @@ async function world(): Promise<TestCluster> {
   return made;
 }
 
-async function change(w: TestCluster, ...changes: WantedChange[]): Promise<void> {
+async function change(w: TestCluster, ...changes: RequestedChange[]): Promise<void> {
   await w.admin(w.leader() as NodeId, { type: 'change-peer', changes });
 }
 
@@ -280,7 +280,7 @@ test('a membership change that a slow disk finishes late is not applied over a n
   await w.run(100);
   w.lose = () => false;
   // The connection broke, so the leader resumes from what the slow store has acknowledged.
-  const message = { type: 'raft', toPeer: { storeId: Number(slow.slice(1)) } } as Message;
+  const message = { type: 'raft', toPeer: { storeId: Number(slow.slice(1)) } } as NodeMessage;
   await w.inject(leader, { type: 'send-failed', now: w.now, to: slow, message });
   const restored = () => w.eventsOf(slow, 'raft/snapshot-restored').length > 0;
   for (let n = 0; n < 9 && !restored(); n++)

@@ -7,7 +7,7 @@ import type { CheckLeaderMessage } from '../resolved-ts/message.ts';
 import type { DeadlockRequest, DeadlockResponse } from '../txn/deadlock-detection.ts';
 import type { TxnKvRequest, TxnKvResponse } from '../txn/message.ts';
 
-export type Message =
+export type NodeMessage =
   | RaftMessage
   | SnapshotMessage
   | KvRequest

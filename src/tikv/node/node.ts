@@ -7,7 +7,7 @@ import type { DiskImage, DiskQueue, DiskWrite } from '../disk.ts';
 import type { Micros, NodeId } from '../ids.ts';
 import type { NodeCommand } from './command.ts';
 import type { TikvEvent } from './event.ts';
-import type { Message } from './message.ts';
+import type { NodeMessage } from './message.ts';
 
 export { DISK_STORES } from '../disk.ts';
 export type { DiskImage, DiskKey, DiskOp, DiskQueue, DiskStore, DiskWrite } from '../disk.ts';
@@ -24,7 +24,7 @@ type Stimulus =
       readonly type: 'message';
       readonly now: Micros;
       readonly from: NodeId;
-      readonly message: Message;
+      readonly message: NodeMessage;
     }
   | { readonly type: 'timer'; readonly now: Micros; readonly name: string }
   | {
@@ -38,7 +38,7 @@ type Stimulus =
       readonly type: 'send-failed';
       readonly now: Micros;
       readonly to: NodeId;
-      readonly message: Message;
+      readonly message: NodeMessage;
     };
 
 /** Sets the named timer, replacing any earlier one. `at` is a future time on the node's clock, or null to cancel the timer. */
@@ -49,7 +49,7 @@ export interface TimerRequest {
 
 export interface NodeOutput {
   readonly events: readonly TikvEvent[];
-  readonly messages: readonly { readonly to: NodeId; readonly message: Message }[];
+  readonly messages: readonly { readonly to: NodeId; readonly message: NodeMessage }[];
   readonly writes: readonly DiskWrite[];
   readonly timers: readonly TimerRequest[];
   /** True if a command makes the node lose power in this step. */

@@ -9,7 +9,7 @@ import { Outbox } from '../outbox.ts';
 import { Member, type MemberOptions } from '../pd/member.ts';
 import type { NodeCommand } from './command.ts';
 import type { TikvEvent } from './event.ts';
-import type { Message } from './message.ts';
+import type { NodeMessage } from './message.ts';
 import type { Node, NodeInput, NodeOutput } from './node.ts';
 import type { PdNodeOptions } from './pd-node.ts';
 
@@ -22,7 +22,7 @@ interface Saved {
 
 export class PdMemberNode implements Node {
   readonly id: NodeId;
-  readonly #out = new Outbox<Message, TikvEvent>();
+  readonly #out = new Outbox<NodeMessage, TikvEvent>();
   readonly #broken: { rules: readonly string[] };
   readonly #options: MemberOptions;
   #wall: Micros = 0;

@@ -9,7 +9,7 @@ import { Outbox } from '../outbox.ts';
 import { PlacementDriver } from '../pd/pd.ts';
 import type { NodeCommand } from './command.ts';
 import type { TikvEvent } from './event.ts';
-import type { Message } from './message.ts';
+import type { NodeMessage } from './message.ts';
 import type { Node, NodeInput, NodeOutput } from './node.ts';
 
 interface Saved {
@@ -30,7 +30,7 @@ export class PdNode implements Node {
   readonly id: NodeId;
   readonly #settings: Settings;
   readonly #broken: { rules: readonly string[] };
-  readonly #out = new Outbox<Message, TikvEvent>();
+  readonly #out = new Outbox<NodeMessage, TikvEvent>();
   readonly #pd: PlacementDriver;
 
   constructor(options: PdNodeOptions, saved?: Plain) {

@@ -4,7 +4,7 @@ import type { RegionId } from '../ids.ts';
 import type { AdminRequest } from '../raftstore/admin-command.ts';
 
 /** A membership change that still needs peer ids from PD. */
-export interface Wanting {
+export interface PendingChange {
   readonly regionId: RegionId;
   readonly request: AdminRequest;
   readonly needed: number;
@@ -12,4 +12,4 @@ export interface Wanting {
 }
 
 /** The maximum number of changes waiting for PD. Beyond that, the oldest is dropped. */
-export const WANTING_MAX = 16;
+export const PENDING_CHANGES_MAX = 16;

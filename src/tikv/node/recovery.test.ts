@@ -14,7 +14,7 @@ async function order(world: TestCluster, store: string, failed: number[], plan: 
 }
 
 const who = (world: TestCluster, type: string) =>
-  world.told.filter(({ event }) => event.type === type).map(({ node }) => node);
+  world.emitted.filter(({ event }) => event.type === type).map(({ node }) => node);
 
 const FIVE = { stores: 5, settings: { 'replication.max-replicas': 5 } };
 
@@ -44,7 +44,9 @@ test('store:U2 store:U3 only the newest log can be forced, only one survivor lea
   await world.run(2000);
   await order(world, 's2', [3, 4, 5], { force: [1] });
   expect(
-    world.told.at(world.told.findLastIndex(({ event }) => event.type === 'raftstore/force-ended')),
+    world.emitted.at(
+      world.emitted.findLastIndex(({ event }) => event.type === 'raftstore/force-ended'),
+    ),
   ).toMatchObject({ node: 's2', event: { why: 'refused' } });
   await order(world, 's1', [3, 4, 5], { force: [1] });
   await order(world, 's2', [3, 4, 5], { force: [1] });

@@ -12,7 +12,7 @@ import { countEveryRead, reportReplicaReads } from '../raftstore/rules.ts';
 import type { Store } from '../raftstore/store.ts';
 import { isOn } from '../rules/decide.ts';
 import type { Broken } from '../rules/rule.ts';
-import type { Message } from './message.ts';
+import type { NodeMessage } from './message.ts';
 import { countRead, keysNamedBy, pairsIn, type ReadCount } from './read-counts.ts';
 
 export interface Counted {
@@ -83,7 +83,7 @@ export class RegionWatch {
 
   /** Counts the step's output: applied writes on their way to the kv engine, and responses to reads. */
   onOutput(
-    { writes, messages }: Pick<StepOutput<Message, never>, 'writes' | 'messages'>,
+    { writes, messages }: Pick<StepOutput<NodeMessage, never>, 'writes' | 'messages'>,
     store: Store,
   ): void {
     if (this.#watched.size === 0 && this.#open.size === 0) return;
@@ -125,7 +125,7 @@ export class RegionWatch {
     }
   }
 
-  #countAnswer(client: NodeId, message: Message): void {
+  #countAnswer(client: NodeId, message: NodeMessage): void {
     if (message.type !== 'kv-response' && message.type !== 'txn-response') return;
     if (this.#open.size === 0) return;
     const { id, regionId, result } = message;

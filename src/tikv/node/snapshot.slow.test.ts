@@ -7,7 +7,7 @@ import type { SettingChanges } from '../config.ts';
 import type { NodeId } from '../ids.ts';
 import { EMPTY_CONF_STATE, newMessage } from '../raft/message.ts';
 import type { SnapshotAnswer, SnapshotChunk } from '../raftstore/message.ts';
-import type { Message } from './message.ts';
+import type { NodeMessage } from './message.ts';
 
 const put = (key: string, value: string): ClientRequest => ({ type: 'put', key, value });
 const STORES = ['s1', 's2', 's3'];
@@ -126,7 +126,7 @@ describe.each(['kv', 'raft', 'data'] as const)('store:N8 power lost in stage %s'
 });
 
 describe('chunks', async () => {
-  const isChunk = (message: Message, chunk: number): boolean =>
+  const isChunk = (message: NodeMessage, chunk: number): boolean =>
     message.type === 'snapshot-chunk' && message.chunk === chunk;
   const reports = (world: TestCluster, leader: NodeId) =>
     world.eventsOf(leader, 'raft/snapshot-reported').map(({ status }) => status);

@@ -5,7 +5,7 @@ import { QUIET_PD } from '../../storm/run/quiet-pd.ts';
 import { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { SettingChanges } from '../config.ts';
 import type { NodeId } from '../ids.ts';
-import type { WantedChange } from '../raftstore/admin-command.ts';
+import type { RequestedChange } from '../raftstore/admin-command.ts';
 import { newMessage } from '../raft/message.ts';
 
 async function world(settings: SettingChanges = {}): Promise<TestCluster> {
@@ -26,7 +26,7 @@ const members = (w: TestCluster) =>
     .toSorted()
     .join(' ');
 
-async function change(w: TestCluster, wanted: WantedChange, until: string): Promise<void> {
+async function change(w: TestCluster, wanted: RequestedChange, until: string): Promise<void> {
   await w.admin(w.leader() as NodeId, { type: 'change-peer', changes: [wanted] });
   await w.until(() => members(w) === until, 20_000);
   await w.run(300);

@@ -35,7 +35,7 @@ import {
 import type { Deadline } from '../raftstore/deadline.ts';
 import { DiskUsage } from '../raftstore/disk-usage.ts';
 import { Engines } from '../raftstore/engines.ts';
-import type { Usage } from '../raftstore/message.ts';
+import type { DiskFullness } from '../raftstore/message.ts';
 import { RawCommands } from '../raftstore/raw.ts';
 import { Store } from '../raftstore/store.ts';
 import { ADVANCE_TIMER, AdvanceTsWorker, type Round } from '../resolved-ts/advance.ts';
@@ -45,7 +45,7 @@ import { TxnStorage } from '../txn/storage.ts';
 import { firstCall } from './call-ids.ts';
 import type { NodeCommand } from './command.ts';
 import type { TikvEvent } from './event.ts';
-import type { Message } from './message.ts';
+import type { NodeMessage } from './message.ts';
 import type { Node, NodeInput, NodeOutput } from './node.ts';
 import { RegionWatch, type SavedWatch } from './region-watch.ts';
 import { SlowScore, type SavedSlowScore } from './slow-score.ts';
@@ -56,7 +56,7 @@ const RETRY_TIMER = 'pd-retry';
 /** A starting store repeats its request if PD has not answered after this many ticks. TiKV waits 3 seconds. */
 const PD_RETRY_TICKS = 3;
 /** A call to PD is retried for this long while PD has no leader. */
-const PD_PATIENCE: Micros = 10_000_000;
+const PD_CALL_TIMEOUT: Micros = 10_000_000;
 
 /** The stages of a store's startup. */
 type Stage =
@@ -112,14 +112,14 @@ export interface StoreNodeOptions {
   /** The rules that are switched off or replaced when the store starts. */
   readonly broken: readonly string[];
   /** How full the disk is when the store starts. */
-  readonly diskUsage: Usage;
+  readonly diskUsage: DiskFullness;
 }
 
 export class StoreNode implements Node {
   readonly id: NodeId;
   readonly #options: StoreNodeOptions;
   readonly #storeId: StoreId;
-  readonly #out = new Outbox<Message, TikvEvent>();
+  readonly #out = new Outbox<NodeMessage, TikvEvent>();
   readonly #progress: Progress;
   readonly #broken: { rules: readonly string[] };
   readonly #usage: DiskUsage;
@@ -145,7 +145,7 @@ export class StoreNode implements Node {
     this.#progress = { stage: 'down', bootedAt: 0, call: 0, write: 0, nextCall, timeouts: [] };
     const state = saved as unknown as Saved | undefined;
     const onNewLeader = () => void (this.#progress.stage === 'running' && this.#pd.begin());
-    const reach = { sink: this.#out, settings: options.settings, patience: () => PD_PATIENCE };
+    const reach = { sink: this.#out, settings: options.settings, patience: () => PD_CALL_TIMEOUT };
     this.#pdClient = new PdClient({ onNewLeader, ...reach }, state?.pdClient);
     this.#slowness = new SlowScore(this.#out, state?.slowness);
     const usage = state?.usage ?? { usage: options.diskUsage, others: [] };
@@ -191,7 +191,7 @@ export class StoreNode implements Node {
     }
   }
 
-  #onMessage(from: NodeId, message: Message): void {
+  #onMessage(from: NodeId, message: NodeMessage): void {
     if (message.type === 'kv-request' || message.type === 'txn-request')
       this.#processor.onRequest(from, message, this.#deadlineOf(message));
     else if (message.type === 'pd-response') this.#onPdResponse(from, message);
@@ -290,7 +290,7 @@ export class StoreNode implements Node {
     }
   }
 
-  #onPdResponse(from: NodeId, message: Extract<Message, { type: 'pd-response' }>): void {
+  #onPdResponse(from: NodeId, message: Extract<NodeMessage, { type: 'pd-response' }>): void {
     if (this.#pdClient.onResponse(from, message)) return;
     const { id, answer } = message;
     if (answer.type === 'tso')
@@ -305,7 +305,7 @@ export class StoreNode implements Node {
     this.#onPdAnswer(answer);
   }
 
-  #onOtherMessage(from: NodeId, message: Message): void {
+  #onOtherMessage(from: NodeId, message: NodeMessage): void {
     if (message.type === 'snapshot-chunk' || message.type === 'snapshot-answer')
       this.#store.onSnapshotMessage(from, message);
     else if (message.type === 'health-check')
@@ -326,7 +326,7 @@ export class StoreNode implements Node {
     if (!this.#engines.failedStores.includes(sender)) this.#advance.onMessage(sender, message);
   }
 
-  #onSendFailed(to: NodeId, message: Message): void {
+  #onSendFailed(to: NodeId, message: NodeMessage): void {
     if (message.type === 'snapshot-chunk') return this.#store.onSnapshotMessage(null, message);
     if (message.type === 'deadlock-request') return this.#txn.deadlocks.onUnreachable();
     if (message.type === 'pd-request') return void this.#pdClient.onUnreachable(to, message.id);

@@ -15,17 +15,17 @@ import type { Store } from '../raftstore/store.ts';
 import type { OrderedAdmin } from '../raftstore/store-admin.ts';
 import { minResolvedTs } from '../resolved-ts/locks.ts';
 import type { TikvEvent } from './event.ts';
-import type { Message } from './message.ts';
+import type { NodeMessage } from './message.ts';
 import { beatOf, isNews, reportOf, type Report } from './region-report.ts';
 import type { RegionWatch } from './region-watch.ts';
 import type { SlowScore } from './slow-score.ts';
-import { WANTING_MAX, type Wanting } from './pending-member-change.ts';
+import { PENDING_CHANGES_MAX, type PendingChange } from './pending-member-change.ts';
 
 const STORE_HEARTBEAT_TIMER = 'pd-store-heartbeat';
 const REGION_HEARTBEAT_TIMER = 'pd-region-heartbeat';
 
 export interface StorePdOptions {
-  readonly out: Outbox<Message, TikvEvent>;
+  readonly out: Outbox<NodeMessage, TikvEvent>;
   readonly store: Store;
   readonly storeId: StoreId;
   readonly settings: Settings;
@@ -43,7 +43,7 @@ export class StorePd {
   /** The last report to PD for each Region that this store leads. */
   readonly #reported: Map<RegionId, Report>;
   /** The membership changes that are waiting for new peer ids, keyed by the pending call. */
-  readonly #wanting: Map<number, Wanting>;
+  readonly #wanting: Map<number, PendingChange>;
   /** The Regions whose membership is being checked with PD, keyed by the pending call. */
   readonly #memberChecks: Map<number, RegionId>;
   /** The splits that are waiting for ids, keyed by the pending call. Only the newest is kept for each Region. */
@@ -76,9 +76,10 @@ export class StorePd {
     this.#wantId({ regionId, request, needed, ids: [] });
   }
 
-  #wantId(wanting: Wanting): void {
+  #wantId(wanting: PendingChange): void {
     const [oldest] = this.#wanting.keys();
-    if (this.#wanting.size >= WANTING_MAX && oldest !== undefined) this.#wanting.delete(oldest);
+    if (this.#wanting.size >= PENDING_CHANGES_MAX && oldest !== undefined)
+      this.#wanting.delete(oldest);
     this.#wanting.set(this.#ask({ type: 'alloc-id' }), wanting);
   }
 

@@ -16,7 +16,7 @@ const put = (key: string, value: string): ClientRequest => ({ type: 'put', key, 
 const get = (key: string): ClientRequest => ({ type: 'get', key });
 
 /** Runs three conflicting clients while stores fail. */
-async function quarrel(seed: number): Promise<TestCluster> {
+async function contend(seed: number): Promise<TestCluster> {
   const world = await TestCluster.start({ seed, clients: 3 });
   const rng = newRng(seed, 'quarrel');
   const ops: number[] = [];
@@ -42,7 +42,7 @@ async function quarrel(seed: number): Promise<TestCluster> {
 test.each(sampled([1], [1, 2, 3]))(
   'saved and loaded at any moment, storm %i is the same',
   async (seed) => {
-    const plain = await quarrel(seed);
+    const plain = await contend(seed);
     expect(await plain.isSameWhenSaved()).toBe(true);
     const ended = plain.eventsOf(null, 'client/txn-ended').map(({ status }) => status);
     expect(ended).toContain('committed');

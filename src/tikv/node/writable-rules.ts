@@ -4,7 +4,7 @@ import { must } from '../../base/assert.ts';
 import {
   compileRule,
   NUMBER_OR_NULL,
-  type Compiled,
+  type CompileResult,
   type FactTypes,
 } from '../../base/flat-rule.ts';
 import { ALL_RULES } from './all-rules.ts';
@@ -36,5 +36,5 @@ export const WRITABLE_RULES: ReadonlyMap<string, FactTypes> = new Map([
 ]);
 
 /** Checks an expression against the facts of the exercise or rule that it replaces. */
-export const compileWritten = (name: string, text: string): Compiled =>
+export const compileWritten = (name: string, text: string): CompileResult =>
   compileRule(text, must(WRITABLE_RULES.get(name), `the facts of ${name}`));

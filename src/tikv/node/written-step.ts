@@ -3,7 +3,7 @@
 // that keeps sending appends without committing anything is stopped.
 
 import type { Micros, RegionId } from '../ids.ts';
-import { hearingAnswers, type RuleAnswer } from '../rules/written-rules.ts';
+import { collectAnswers, type RuleAnswer } from '../rules/written-rules.ts';
 import type { Node, NodeInput, NodeOutput } from './node.ts';
 
 /**
@@ -26,7 +26,7 @@ export function stepOnWrittenRules(node: Node, input: NodeInput, talk: Talk): No
   const asked = () => answers.map((answer) => ({ type: 'node/rule-asked', ...answer }) as const);
   let output: NodeOutput;
   try {
-    output = hearingAnswers(answers, () => node.step(input));
+    output = collectAnswers(answers, () => node.step(input));
   } catch (error) {
     if (answers.length === 0) throw error;
     const panic = error instanceof Error ? error.message : String(error);

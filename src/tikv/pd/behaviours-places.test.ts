@@ -2,29 +2,29 @@
 import { describe, expect, test } from 'vitest';
 import type { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
 import {
-  become,
-  bench,
-  created,
-  cut,
+  setRoles,
+  startPd,
+  createdOperators,
+  splitRegions,
   descs,
   IDLE,
   labelled,
   ledBy,
-} from '../../testing/harness/drivers/pd-hands.ts';
+} from '../../testing/harness/drivers/pd-setup.ts';
 import type { StoreId } from '../ids.ts';
 import { encodeRawKey } from '../raftstore/raw-codec.ts';
 
 /** The store to which the last operator moves a replica. */
 const target = (pd: PdHarness): StoreId | undefined =>
-  created(pd)
+  createdOperators(pd)
     .at(-1)
     ?.steps.flatMap((step) => (step.type === 'AddLearner' ? [step.toStore] : []))[0];
 
 describe('replicas', () => {
   /** Three Regions on S1, S2, S3; the last of them on S1 and S4, too, so that S4 holds less than S5 does. */
   const uneven = (): PdHarness => {
-    const pd = bench(5, { ...IDLE, 'schedule.replica-schedule-limit': 0 });
-    cut(pd, 2);
+    const pd = startPd(5, { ...IDLE, 'schedule.replica-schedule-limit': 0 });
+    splitRegions(pd, 2);
     const [, second, third] = [...pd.regions.keys()];
     for (const [region, from, to] of [
       [second ?? 0, 3, 5],
@@ -34,7 +34,7 @@ describe('replicas', () => {
       expect(pd.ask({ type: 'transfer-peer', region, from, to })).toBeNull();
       pd.pass(1000);
     }
-    become(pd, { 1: 'Voter', 2: 'Voter' }, 1);
+    setRoles(pd, { 1: 'Voter', 2: 'Voter' }, 1);
     pd.beat();
     return pd;
   };
@@ -57,8 +57,8 @@ describe('replicas', () => {
   });
 
   test('store:C3 a dead replica is just removed where there are enough others', () => {
-    const pd = bench(5);
-    become(pd, { 1: 'Voter', 2: 'Voter', 3: 'Voter', 4: 'Voter' }, 1);
+    const pd = startPd(5);
+    setRoles(pd, { 1: 'Voter', 2: 'Voter', 3: 'Voter', 4: 'Voter' }, 1);
     pd.kill(2);
     pd.pass(1500);
     expect(descs(pd)).toEqual(['remove-orphan-peer']);
@@ -66,18 +66,20 @@ describe('replicas', () => {
   });
 
   test('of several replicas too many, one that does not answer goes first', () => {
-    const pd = bench(5);
-    become(pd, { 1: 'Voter', 2: 'Voter', 3: 'Voter', 4: 'Voter', 5: 'Voter' }, 1);
+    const pd = startPd(5);
+    setRoles(pd, { 1: 'Voter', 2: 'Voter', 3: 'Voter', 4: 'Voter', 5: 'Voter' }, 1);
     pd.kill(5);
     pd.pass(1500);
-    expect(created(pd)[0]?.steps).toMatchObject([{ type: 'RemovePeer', fromStore: 5 }]);
+    expect(createdOperators(pd)[0]?.steps).toMatchObject([{ type: 'RemovePeer', fromStore: 5 }]);
   });
 
   test('store:C4 a store that is deleted gives the leadership away first, then its replica', () => {
-    const pd = bench(4);
+    const pd = startPd(4);
     pd.ask({ type: 'delete-store', store: 1 });
     pd.pass(6000);
-    expect(created(pd).map(({ desc, steps }) => [desc, steps.map(({ type }) => type)])).toEqual([
+    expect(
+      createdOperators(pd).map(({ desc, steps }) => [desc, steps.map(({ type }) => type)]),
+    ).toEqual([
       [
         'replace-rule-offline-leader-peer',
         ['AddLearner', 'TransferLeader', 'ChangePeerV2Enter', 'ChangePeerV2Leave', 'RemovePeer'],
@@ -87,7 +89,7 @@ describe('replicas', () => {
   });
 
   test('store:C8 a store that is more than 80 % full gets none, however far away it is', () => {
-    const pd = bench(5);
+    const pd = startPd(5);
     labelled(pd, 'zone', ['a', 'b', 'c', 'd', 'a']);
     pd.free = (store) => (store === 4 ? 190_000 : 900_000);
     pd.beat();
@@ -97,8 +99,8 @@ describe('replicas', () => {
   });
 
   test('store:C9 a learner that has caught up is promoted where a voter is missing', () => {
-    const pd = bench(3);
-    become(pd, { 1: 'Voter', 2: 'Voter', 3: 'Learner' }, 1);
+    const pd = startPd(3);
+    setRoles(pd, { 1: 'Voter', 2: 'Voter', 3: 'Learner' }, 1);
     pd.lags = ({ storeId }) => storeId === 3;
     pd.pass(3000);
     expect(descs(pd)).toEqual([]);
@@ -108,11 +110,11 @@ describe('replicas', () => {
   });
 
   test('store:C10 a leader that is losing its vote hands over before the joint configuration is left', () => {
-    const pd = bench(4);
-    become(pd, { 1: 'DemotingVoter', 2: 'Voter', 3: 'Voter', 4: 'IncomingVoter' }, 1);
+    const pd = startPd(4);
+    setRoles(pd, { 1: 'DemotingVoter', 2: 'Voter', 3: 'Voter', 4: 'IncomingVoter' }, 1);
     pd.beat();
     pd.pass(600);
-    const [first] = created(pd);
+    const [first] = createdOperators(pd);
     expect(first?.desc).toBe('leave-joint-state');
     expect(first?.steps.map(({ type }) => type)).toEqual(['TransferLeader', 'ChangePeerV2Leave']);
   });
@@ -121,15 +123,15 @@ describe('replicas', () => {
 describe('balance', () => {
   /** `counts` gives the number of Regions that each store leads, in order. */
   const leading = (stores: number, counts: readonly number[]): PdHarness => {
-    const pd = bench(stores);
-    cut(pd, counts.reduce((sum, count) => sum + count, 0) - 1);
+    const pd = startPd(stores);
+    splitRegions(pd, counts.reduce((sum, count) => sum + count, 0) - 1);
     const ids = [...pd.regions.keys()];
     for (const [i, count] of counts.entries())
       for (const id of ids.splice(0, count)) ledBy(pd, i + 1, id);
     return pd;
   };
   const transfers = (pd: PdHarness) =>
-    created(pd).flatMap(({ steps }) =>
+    createdOperators(pd).flatMap(({ steps }) =>
       steps.flatMap((step) =>
         step.type === 'TransferLeader' ? [`${step.fromStore} to ${step.toStore}`] : [],
       ),
@@ -178,12 +180,12 @@ describe('balance', () => {
   });
 
   test('store:B5 a store that is being emptied still gives replicas away', () => {
-    const pd = bench(4, { ...IDLE, 'schedule.replica-schedule-limit': 0 });
-    cut(pd, 5);
+    const pd = startPd(4, { ...IDLE, 'schedule.replica-schedule-limit': 0 });
+    splitRegions(pd, 5);
     expect(pd.ask({ type: 'delete-store', store: 1 })).toBeNull();
     pd.settings['schedule.region-schedule-limit'] = 1;
     pd.pass(15_000);
-    const from = created(pd).flatMap(({ steps }) =>
+    const from = createdOperators(pd).flatMap(({ steps }) =>
       steps.flatMap((step) => (step.type === 'RemovePeer' ? [step.fromStore] : [])),
     );
     expect(from).toContain(1);
@@ -208,23 +210,23 @@ describe('balance', () => {
   });
 
   test('store:B5 a replica leaves the fullest store for the emptiest; the checker comes first', () => {
-    const pd = bench(4);
-    cut(pd, 3);
+    const pd = startPd(4);
+    splitRegions(pd, 3);
     pd.settings['schedule.region-schedule-limit'] = 1;
     pd.pass(1500);
-    expect(created(pd)[0]?.desc).toBe('balance-region-scheduler');
+    expect(createdOperators(pd)[0]?.desc).toBe('balance-region-scheduler');
     expect(target(pd)).toBe(4);
-    const lacking = bench(4, { ...IDLE, 'schedule.replica-schedule-limit': 0 });
-    become(lacking, { 1: 'Voter', 2: 'Voter' }, 1);
+    const lacking = startPd(4, { ...IDLE, 'schedule.replica-schedule-limit': 0 });
+    setRoles(lacking, { 1: 'Voter', 2: 'Voter' }, 1);
     lacking.settings['schedule.region-schedule-limit'] = 1;
     lacking.pass(4000);
     expect(descs(lacking)).toEqual([]);
   });
 
   test('store:B6 the emptiest store gets nothing where that would bring replicas closer together', () => {
-    const pd = bench(5);
+    const pd = startPd(5);
     labelled(pd, 'zone', ['a', 'b', 'c', 'b', 'a']);
-    cut(pd, 5);
+    splitRegions(pd, 5);
     ledBy(pd, 2);
     pd.settings['schedule.region-schedule-limit'] = 4;
     pd.pass(60_000);
@@ -237,7 +239,7 @@ describe('balance', () => {
 
 describe('stores', () => {
   test('store:X1 one that is being emptied may be kept, and no other', () => {
-    const pd = bench(6);
+    const pd = startPd(6);
     const keep = (store: StoreId) => pd.ask({ type: 'cancel-delete-store', store });
     pd.obeys = false;
     expect(pd.ask({ type: 'delete-store', store: 1 })).toBeNull();
@@ -258,7 +260,7 @@ test.each([
 ])(
   'store:E4 until both parts of a split have told, some keys belong to nobody: first %s',
   (_, order) => {
-    const pd = bench(3);
+    const pd = startPd(3);
     const hand = pd.regions.get(1);
     if (hand === undefined) return expect.fail('no Region');
     const { region, leader } = hand;
@@ -296,12 +298,12 @@ test.each([
 
 describe('operators', () => {
   test('store:Z2 one that the next heartbeat contradicts is canceled', () => {
-    const pd = bench(4);
+    const pd = startPd(4);
     pd.obeys = false;
     pd.ask({ type: 'remove-peer', region: 1, store: 2 });
     ledBy(pd, 2);
     expect(pd.ended).toEqual(['admin-remove-peer: CANCELED']);
-    const other = bench(4);
+    const other = startPd(4);
     other.obeys = false;
     other.ask({ type: 'transfer-leader', region: 1, store: 2 });
     other.kill(2);
@@ -310,9 +312,9 @@ describe('operators', () => {
   });
 
   test('store:Z7 the leadership goes only to a replica that votes and will go on voting', () => {
-    const pd = bench(5);
+    const pd = startPd(5);
     pd.obeys = false;
-    become(pd, { 1: 'Voter', 2: 'Voter', 3: 'Voter', 4: 'Learner' }, 1);
+    setRoles(pd, { 1: 'Voter', 2: 'Voter', 3: 'Voter', 4: 'Learner' }, 1);
     pd.beat();
     const to = (store: StoreId) => pd.ask({ type: 'transfer-leader', region: 1, store });
     expect(to(1)).toMatch(/already the leader/);

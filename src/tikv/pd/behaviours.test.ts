@@ -2,23 +2,23 @@
 import { describe, expect, test } from 'vitest';
 import type { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
 import {
-  become,
-  bench,
-  created,
-  cut,
+  setRoles,
+  startPd,
+  createdOperators,
+  splitRegions,
   descs,
   IDLE,
   labelled,
   ledBy,
   rule,
-} from '../../testing/harness/drivers/pd-hands.ts';
+} from '../../testing/harness/drivers/pd-setup.ts';
 import type { StoreId } from '../ids.ts';
 import { encodeRawKey } from '../raftstore/raw-codec.ts';
 import type { PlacementRule } from './placement-rules.ts';
 
 describe('heartbeats', () => {
   test('store:E6 a size of 0 is one that the leader does not know yet: PD keeps the last one', () => {
-    const pd = bench(3);
+    const pd = startPd(3);
     const sizes = () =>
       pd.events.flatMap((event) =>
         event.type === 'pd/region-measured' ? [event.flow.approximateSize] : [],
@@ -35,8 +35,8 @@ describe('heartbeats', () => {
   });
 
   test('store:E7 nothing is scheduled before nine of ten Regions, and of each store, have told', () => {
-    const pd = bench(4, {});
-    cut(pd, 9);
+    const pd = startPd(4, {});
+    splitRegions(pd, 9);
     pd.pass(20_000);
     const [first, ...others] = [...pd.regions.values()];
     if (first === undefined) return expect.fail('no Region');
@@ -49,12 +49,12 @@ describe('heartbeats', () => {
     pd.reboot();
     const silent = others.slice(-2);
     for (const { region } of silent) pd.regions.delete(region.id);
-    const before = created(pd).length;
+    const before = createdOperators(pd).length;
     pd.pass(4000);
-    expect(created(pd).length, '8 of 10').toBe(before);
+    expect(createdOperators(pd).length, '8 of 10').toBe(before);
     for (const hand of silent) pd.regions.set(hand.region.id, hand);
     pd.pass(2000);
-    expect(created(pd).length, 'all').toBeGreaterThan(before);
+    expect(createdOperators(pd).length, 'all').toBeGreaterThan(before);
   });
 });
 
@@ -62,16 +62,16 @@ const EVERYWHERE = { from: null, to: null, space: 'raw' } as const;
 
 describe('placement rules', () => {
   test('store:C11 a replica that a person has replaced stays replaced: the learner that is left goes', () => {
-    const pd = bench(4);
-    become(pd, { 1: 'Learner', 2: 'Voter', 3: 'Voter', 4: 'Voter' }, 2);
+    const pd = startPd(4);
+    setRoles(pd, { 1: 'Learner', 2: 'Voter', 3: 'Voter', 4: 'Voter' }, 2);
     pd.pass(10_000);
     expect(pd.storesOf(1)).toEqual([2, 3, 4]);
     expect(pd.ended).toEqual(['remove-orphan-peer: SUCCESS']);
   });
 
   test('store:C11 the learner of an operator that ran out of time goes before an offline replica is replaced', () => {
-    const pd = bench(5);
-    become(pd, { 1: 'Voter', 2: 'Voter', 3: 'Voter', 4: 'Learner' }, 1);
+    const pd = startPd(5);
+    setRoles(pd, { 1: 'Voter', 2: 'Voter', 3: 'Voter', 4: 'Learner' }, 1);
     pd.beat();
     pd.ask({ type: 'delete-store', store: 3 });
     pd.pass(10_000);
@@ -80,20 +80,20 @@ describe('placement rules', () => {
   });
 
   test('store:C12 the leadership goes to a store that a rule lets lead', () => {
-    const pd = bench(3);
+    const pd = startPd(3);
     labelled(pd, 'role', ['voter', 'follower', 'follower']);
     ledBy(pd, 2);
     const rules = [rule('voter', 1, 'role=voter'), rule('follower', 2, 'role!=voter')];
     expect(pd.ask({ type: 'set-rules', group: 'a', rules, ...EVERYWHERE })).toBeNull();
     pd.pass(3000);
-    expect(created(pd).map(({ desc, steps }) => [desc, steps])).toEqual([
+    expect(createdOperators(pd).map(({ desc, steps }) => [desc, steps])).toEqual([
       ['fix-follower-role', [{ type: 'TransferLeader', fromStore: 2, toStore: 1 }]],
     ]);
     expect(pd.ask({ type: 'transfer-leader', region: 1, store: 3 })).toMatch(/follower/);
   });
 
   test('store:C13 PD splits where rules begin and end, and each part has its own', () => {
-    const pd = bench(5);
+    const pd = startPd(5);
     labelled(pd, 'zone', ['a', 'a', 'a', 'b', 'b']);
     pd.ask({ type: 'location-labels', labels: [] });
     const rules = [rule('voter', 2, 'zone=b')];
@@ -122,9 +122,9 @@ describe('placement rules', () => {
     ['', [1, 2, 3]],
     ['zone', [1, 3, 4]],
   ])('store:C7 with isolation level "%s" a dead replica is moved, or stays', (label, stores) => {
-    const pd = bench(5);
+    const pd = startPd(5);
     labelled(pd, 'zone', ['z1', 'z1', 'z2', 'z3', 'z3']);
-    become(pd, { 1: 'Voter', 3: 'Voter', 4: 'Voter' }, 1);
+    setRoles(pd, { 1: 'Voter', 3: 'Voter', 4: 'Voter' }, 1);
     if (label !== '') expect(pd.ask({ type: 'isolation-level', label })).toBeNull();
     pd.beat();
     pd.kill(4);
@@ -134,12 +134,12 @@ describe('placement rules', () => {
   });
 
   test('store:C13 C14 Regions labeled schedule=deny are split off and repaired, and no balancer moves them', () => {
-    const pd = bench(4, {});
+    const pd = startPd(4, {});
     const range = { from: null, to: 'k003', space: 'raw' } as const;
     expect(pd.ask({ type: 'pin-regions', id: 'archive', ...range })).toBeNull();
     pd.pass(600);
     expect(descs(pd)).toEqual(['labeler-split-region']);
-    cut(pd, 6);
+    splitRegions(pd, 6);
     const pinned = [...pd.regions.values()].filter(
       ({ region }) => region.startKey < encodeRawKey('k003'),
     );
@@ -154,7 +154,7 @@ describe('placement rules', () => {
   });
 
   test('learners come on top of the voters, and stay', () => {
-    const pd = bench(4);
+    const pd = startPd(4);
     const rules = [rule('learner', 1)];
     pd.ask({ type: 'set-rules', group: 'copy', rules, ...EVERYWHERE });
     pd.pass(5000);
@@ -168,7 +168,7 @@ describe('placement rules', () => {
   });
 
   test('that let nobody lead, or two, are refused', () => {
-    const pd = bench(3);
+    const pd = startPd(3);
     const set = (group: string, ...rules: PlacementRule[]) =>
       pd.ask({ type: 'set-rules', group, rules, ...EVERYWHERE });
     expect(set('a', rule('follower', 2))).toMatch(/a lets no replica lead/);
@@ -179,7 +179,7 @@ describe('placement rules', () => {
 
 describe('operators', () => {
   test('store:Z3 a learner that is there and takes its data is not ordered again', () => {
-    const pd = bench(4);
+    const pd = startPd(4);
     pd.lags = ({ storeId }) => storeId === 4;
     pd.ask({ type: 'add-peer', region: 1, store: 4 });
     pd.pass(5000);
@@ -194,7 +194,7 @@ describe('operators', () => {
   });
 
   test('store:Z5 a step that copies data has ten times as long, and an operator as long as its steps together', () => {
-    const pd = bench(4);
+    const pd = startPd(4);
     pd.broken.rules = ['pd/step-makes-progress'];
     pd.obeys = false;
     const lasts = (command: Parameters<PdHarness['ask']>[0]): number => {
@@ -216,14 +216,14 @@ describe('operators', () => {
 
 describe('store limits', () => {
   test('store:Z6 at 60 replicas a minute a store gets five small ones at once, and the sixth when time has passed', () => {
-    const pd = bench(4);
-    cut(pd, 9);
+    const pd = startPd(4);
+    splitRegions(pd, 9);
     for (const hand of pd.regions.values()) hand.size = 50;
     expect(pd.ask({ type: 'store-limit', store: 4, limit: 'add-peer', rate: 60 })).toBeNull();
     pd.settings['schedule.replica-schedule-limit'] = 64;
     pd.settings['schedule.max-snapshot-count'] = 64;
     pd.beat();
-    const given = () => created(pd).length;
+    const given = () => createdOperators(pd).length;
     pd.ask({ type: 'delete-store', store: 1 });
     pd.pass(400);
     const first = given();
@@ -235,8 +235,8 @@ describe('store limits', () => {
   });
 
   test('what a person asks for does not wait', () => {
-    const pd = bench(4);
-    cut(pd, 3);
+    const pd = startPd(4);
+    splitRegions(pd, 3);
     pd.ask({ type: 'store-limit', store: null, limit: null, rate: 1 });
     for (const region of pd.regions.keys())
       expect(pd.ask({ type: 'transfer-peer', region, from: 1, to: 4 })).toBeNull();
@@ -245,22 +245,22 @@ describe('store limits', () => {
 
 describe('balance', () => {
   test('store:B7 a Region with a pending peer on the fullest store is moved before all others', () => {
-    const pd = bench(5);
-    cut(pd, 5);
+    const pd = startPd(5);
+    splitRegions(pd, 5);
     ledBy(pd, 2);
     const sick = [...pd.regions.keys()][2];
     pd.lags = ({ storeId }, region) => storeId === 1 && region === sick;
     pd.beat();
     pd.settings['schedule.region-schedule-limit'] = 1;
     pd.pass(5000);
-    expect(created(pd)[0]?.regionId).toBe(sick);
+    expect(createdOperators(pd)[0]?.regionId).toBe(sick);
   });
 });
 
 describe('scattering', () => {
   test('store:V1 fifty Regions, each scattered once, are spread as evenly as can be', () => {
-    const pd = bench(5);
-    cut(pd, 49);
+    const pd = startPd(5);
+    splitRegions(pd, 49);
     for (const region of pd.regions.keys()) {
       pd.ask({ type: 'scatter-region', region });
       pd.pass(1100);
@@ -275,12 +275,12 @@ describe('scattering', () => {
   });
 
   test('store:V2 a Region that lacks a replica, or has one too many, is repaired first', () => {
-    const pd = bench(4, { ...IDLE, 'schedule.replica-schedule-limit': 0 });
-    become(pd, { 1: 'Voter', 2: 'Voter' }, 1);
+    const pd = startPd(4, { ...IDLE, 'schedule.replica-schedule-limit': 0 });
+    setRoles(pd, { 1: 'Voter', 2: 'Voter' }, 1);
     pd.beat();
     const scatter = () => pd.ask({ type: 'scatter-region', region: 1 });
     expect(scatter()).toMatch(/repairs it first/);
-    become(pd, { 1: 'Voter', 2: 'Voter', 3: 'Voter', 4: 'Voter' }, 1);
+    setRoles(pd, { 1: 'Voter', 2: 'Voter', 3: 'Voter', 4: 'Voter' }, 1);
     pd.beat();
     expect(scatter()).toMatch(/repairs it first/);
   });
@@ -288,8 +288,8 @@ describe('scattering', () => {
 
 describe('leaders', () => {
   test('store:V4 grant-leader makes a store lead what it holds, and balance takes nothing from it', () => {
-    const pd = bench(3, { 'schedule.region-schedule-limit': 0 });
-    cut(pd, 5);
+    const pd = startPd(3, { 'schedule.region-schedule-limit': 0 });
+    splitRegions(pd, 5);
     ledBy(pd, 1);
     expect(pd.ask({ type: 'add-scheduler', name: 'grant-leader', store: 3 })).toBeNull();
     pd.pass(20_000);
@@ -306,27 +306,29 @@ describe('leaders', () => {
     ['lacks a part of the log', 2, 0, 3],
     ['does not answer', 0, 3, 2],
   ])('store:V3 evict-leader passes over a follower that %s', (_, behind, dead, to) => {
-    const pd = bench(3);
+    const pd = startPd(3);
     pd.lags = ({ storeId }) => storeId === behind;
     if (dead !== 0) pd.kill(dead);
     pd.beat();
     pd.ask({ type: 'add-scheduler', name: 'evict-leader', store: 1 });
     pd.pass(2000);
-    expect(created(pd)[0]?.steps).toEqual([{ type: 'TransferLeader', fromStore: 1, toStore: to }]);
+    expect(createdOperators(pd)[0]?.steps).toEqual([
+      { type: 'TransferLeader', fromStore: 1, toStore: to },
+    ]);
   });
 
   test('store:V3 evict-leader waits where no follower is well, and balance gives the store nothing', () => {
-    const pd = bench(3, { 'schedule.region-schedule-limit': 0 });
-    cut(pd, 5);
+    const pd = startPd(3, { 'schedule.region-schedule-limit': 0 });
+    splitRegions(pd, 5);
     ledBy(pd, 2);
     pd.ask({ type: 'add-scheduler', name: 'evict-leader', store: 1 });
     pd.pass(10_000);
     expect(pd.leadersOn(1)).toBe(0);
-    const sick = bench(3);
+    const sick = startPd(3);
     sick.lags = ({ storeId }) => storeId !== 1;
     sick.beat();
     sick.ask({ type: 'add-scheduler', name: 'evict-leader', store: 1 });
     sick.pass(10_000);
-    expect(created(sick)).toEqual([]);
+    expect(createdOperators(sick)).toEqual([]);
   });
 });

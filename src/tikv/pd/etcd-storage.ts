@@ -6,7 +6,12 @@ import { assert } from '../../base/assert.ts';
 import type { Plain } from '../../base/plain.ts';
 import { putOp, type DiskImage, type DiskKey, type DiskOp } from '../disk.ts';
 import type { Entry } from '../raft/entry.ts';
-import { EMPTY_CONF_STATE, NO_HARD_STATE, type HardState, type Snapshot } from '../raft/message.ts';
+import {
+  EMPTY_CONF_STATE,
+  NO_HARD_STATE,
+  type HardState,
+  type RaftSnapshot,
+} from '../raft/message.ts';
 import { newMemStorage, type MemStorage, type RaftState, type Storage } from '../raft/storage.ts';
 
 /** The disk key of the group's own state. A store uses a Region id in this position. */
@@ -52,13 +57,13 @@ export class EtcdStorage implements Storage {
   entries = (low: number, high: number, maxSize?: number): readonly Entry[] =>
     this.#log.entries(low, high, maxSize);
 
-  snapshot(): Snapshot {
+  snapshot(): RaftSnapshot {
     const { confState } = this.initialState();
     const metadata = { confState, index: this.applied, term: this.term(this.applied) };
     return { data: JSON.stringify([...this.rows]), metadata };
   }
 
-  install(snapshot: Snapshot): DiskOp[] {
+  install(snapshot: RaftSnapshot): DiskOp[] {
     const old = [...this.rows.keys()];
     this.#log.applySnapshot(snapshot);
     this.rows = new Map(JSON.parse(snapshot.data) as [DiskKey, Plain][]);

@@ -9,7 +9,7 @@ import type { RegionAndLeader, SplitIds, StoreInfo, StoreStats } from './message
 import type { OperatorPlan, OperatorStatus, SchedulerInfo } from './operator-types.ts';
 import type { Placement } from './placement-rules.ts';
 import type { RecoveryStage, StorePlan } from './recovery-plan.ts';
-import type { FlowKind, Load } from './hot-cache.ts';
+import type { FlowKind, FlowLoad } from './hot-cache.ts';
 import type { StoreLimit } from './store-limit.ts';
 
 /**
@@ -34,7 +34,7 @@ export interface RegionFlow {
   readonly replicaReads?: readonly ReplicaReadRates[];
 }
 
-export interface ReplicaReadRates extends Load {
+export interface ReplicaReadRates extends FlowLoad {
   readonly store: StoreId;
 }
 

@@ -18,7 +18,7 @@ import {
   TOP_N,
   type FlowKind,
   type Heat,
-  type Load,
+  type FlowLoad,
 } from './hot-cache.ts';
 import type { PeerStat, RegionHeartbeat } from './message.ts';
 import { hotPeerCache } from './rules.ts';
@@ -93,7 +93,7 @@ export const newFlow = (): Flow => ({
   heat: { write: COLD, read: COLD },
 });
 
-export const loadOf = (rates: Counts, kind: FlowKind): Load =>
+export const loadOf = (rates: Counts, kind: FlowKind): FlowLoad =>
   kind === 'write'
     ? { bytes: rates.writtenBytes, keys: rates.writtenKeys, queries: 0 }
     : { bytes: rates.readBytes, keys: rates.readKeys, queries: rates.readQueries };
@@ -294,8 +294,8 @@ export const isHotFor = (flow: RegionFlow, kind: FlowKind): boolean =>
   (flow.hot && (kind === 'write' ? flow.writtenBytesRate : flow.readBytesRate) > 0);
 
 /** The reads that only a leader serves, which therefore move with the leadership. */
-export function leaderReads(all: Load, replicaReads: readonly ReplicaReadRates[]): Load {
-  const rest = (dimension: keyof Load): number =>
+export function leaderReads(all: FlowLoad, replicaReads: readonly ReplicaReadRates[]): FlowLoad {
+  const rest = (dimension: keyof FlowLoad): number =>
     Math.max(
       0,
       replicaReads.reduce((left, each) => left - each[dimension], all[dimension]),

@@ -93,8 +93,8 @@ function transferFor(view: ClusterView, known: KnownRegion, store: StoreId): Pro
     return `${named(store)} is already the leader of Region ${known.region.id}.`;
   const problem = storeProblem(view, store) ?? leadProblem(view, known, peer);
   if (problem !== null) return problem;
-  const wish = { peers: presentPeers(known.region), leader: store };
-  return propose(view, known, wish, what('admin-transfer-leader'));
+  const request = { peers: presentPeers(known.region), leader: store };
+  return propose(view, known, request, what('admin-transfer-leader'));
 }
 
 /** Returns the reason why the replica cannot become the leader now. (PD: operator/builder.go SetLeader, allowLeader) */
@@ -145,8 +145,8 @@ function moveFor(
     return `Region ${known.region.id} already has a replica on ${named(to)}.`;
   const problem = storeProblem(view, to);
   if (problem !== null) return problem;
-  const wish = { peers: movedPeers(known.region, from, to), leader: null };
-  return propose(view, known, wish, what('admin-move-peer'));
+  const request = { peers: movedPeers(known.region, from, to), leader: null };
+  return propose(view, known, request, what('admin-move-peer'));
 }
 
 /**

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { settingsFrom } from '../config.ts';
-import { COLD, hotThresholds, isHot, nextHeat, TOP_N, type Load } from './hot-cache.ts';
+import { COLD, hotThresholds, isHot, nextHeat, TOP_N, type FlowLoad } from './hot-cache.ts';
 
 const settings = settingsFrom({});
-const IDLE: Load = { bytes: 0, keys: 0, queries: 0 };
-const BUSY: Load = { bytes: 1000, keys: 100, queries: 100 };
+const IDLE: FlowLoad = { bytes: 0, keys: 0, queries: 0 };
+const BUSY: FlowLoad = { bytes: 1000, keys: 100, queries: 100 };
 
 /** Whether a Region is hot after each of these intervals of reads. */
-function hotAfter(loads: readonly Load[], cached: readonly Load[] = []): boolean[] {
+function hotAfter(loads: readonly FlowLoad[], cached: readonly FlowLoad[] = []): boolean[] {
   let heat = COLD;
   return loads.map((load) => {
     heat = nextHeat(heat, load, hotThresholds('read', cached, settings));

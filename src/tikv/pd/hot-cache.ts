@@ -8,16 +8,16 @@ export type FlowKind = 'write' | 'read';
 export const FLOW_KINDS: readonly FlowKind[] = ['write', 'read'];
 
 /** The write or read load per second. Writes report no queries, since each has at least one key. */
-export interface Load {
+export interface FlowLoad {
   readonly bytes: number;
   readonly keys: number;
   readonly queries: number;
 }
 
-const DIMENSIONS: readonly (keyof Load)[] = ['bytes', 'keys', 'queries'];
+const DIMENSIONS: readonly (keyof FlowLoad)[] = ['bytes', 'keys', 'queries'];
 
 /** PD's are 1 KiB and 32 for writes, and 8 KiB and 128 for reads. Loom's stores are far slower. (MinHotThresholds) */
-const MIN_HOT_THRESHOLDS: Readonly<Record<FlowKind, Load>> = {
+const MIN_HOT_THRESHOLDS: Readonly<Record<FlowKind, FlowLoad>> = {
   write: { bytes: 128, keys: 4, queries: 4 },
   read: { bytes: 256, keys: 4, queries: 4 },
 };
@@ -44,7 +44,11 @@ export const isHot = ({ degree }: Heat, settings: Settings): boolean =>
  * Returns the rates that make an interval hot, given the loads in the store's cache. They do not depend on the average,
  * so equally busy Regions are all hot. (calcHotThresholds)
  */
-export function hotThresholds(kind: FlowKind, cached: readonly Load[], settings: Settings): Load {
+export function hotThresholds(
+  kind: FlowKind,
+  cached: readonly FlowLoad[],
+  settings: Settings,
+): FlowLoad {
   const thresholds = { ...MIN_HOT_THRESHOLDS[kind] };
   // TiKV splits by load far above PD's threshold. However low a user sets it, the parts must stay hot, or they merge.
   const splitsAt = settings['split.qps-threshold'];
@@ -58,7 +62,7 @@ export function hotThresholds(kind: FlowKind, cached: readonly Load[], settings:
 }
 
 /** Updates an entry with one interval's load. One dimension at its threshold is enough. (updateHotPeerStat) */
-export function nextHeat({ degree, antiCount }: Heat, load: Load, thresholds: Load): Heat {
+export function nextHeat({ degree, antiCount }: Heat, load: FlowLoad, thresholds: FlowLoad): Heat {
   if (!DIMENSIONS.some((dimension) => load[dimension] >= thresholds[dimension]))
     return antiCount > 1 ? { degree: degree - 1, antiCount: antiCount - 1 } : COLD;
   return { degree: degree + 1, antiCount: ANTI_COUNT };

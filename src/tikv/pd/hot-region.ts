@@ -102,9 +102,9 @@ function relieve(
       ...(loads.dimension(resource) === 'queries' && ({ dimension: 'queries' } as const)),
     } as const;
     const what = { desc, kind: 'hot-region', reason } as const;
-    const wish = { peers: movedPeers(known.region, from, to), leader: movesLeader ? to : null };
+    const request = { peers: movedPeers(known.region, from, to), leader: movesLeader ? to : null };
     const made = movesReplica
-      ? propose(view, known, wish, what)
+      ? propose(view, known, request, what)
       : transferLeader(view, known, [to], what);
     if (isProposal(made)) return made;
   }

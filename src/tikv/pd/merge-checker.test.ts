@@ -1,7 +1,14 @@
 // Which Regions PD merges, and how the two operators of a merge belong together. (tikv/README.md#ids-in-test-names)
 import { must } from '../../base/assert.ts';
 import { expect, test } from 'vitest';
-import { become, bench, created, cut, IDLE, rule } from '../../testing/harness/drivers/pd-hands.ts';
+import {
+  setRoles,
+  startPd,
+  createdOperators,
+  splitRegions,
+  IDLE,
+  rule,
+} from '../../testing/harness/drivers/pd-setup.ts';
 import type { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
 import type { SettingChanges } from '../config.ts';
 import { mergeStepOf } from './operator.ts';
@@ -14,8 +21,8 @@ const MERGING = {
 
 /** Regions of these sizes in key order. The last is Region 1. */
 function withSizes(sizes: readonly number[], changes: SettingChanges = {}): PdHarness {
-  const pd = bench(4, { ...MERGING, ...changes });
-  cut(pd, sizes.length - 1);
+  const pd = startPd(4, { ...MERGING, ...changes });
+  splitRegions(pd, sizes.length - 1);
   for (const [i, id] of idsOf(pd).entries())
     must(pd.regions.get(id), 'a Region').size = sizes[i] ?? 0;
   pd.beat();
@@ -26,7 +33,7 @@ const idsOf = (pd: PdHarness): number[] => [...[...pd.regions.keys()].slice(1), 
 
 /** The first merge, as the indexes of its source and its target. */
 function firstMerge(pd: PdHarness): number[] {
-  const [merge] = created(pd).flatMap((plan) => mergeStepOf(plan) ?? []);
+  const [merge] = createdOperators(pd).flatMap((plan) => mergeStepOf(plan) ?? []);
   return merge === undefined ? [] : [merge.from.id, merge.to.id].map((id) => idsOf(pd).indexOf(id));
 }
 
@@ -57,17 +64,17 @@ test('a Region with exactly max-merge-region-keys keys is merged', () => {
 });
 
 test('PD merges nothing by default', () => {
-  const pd = bench(3, IDLE);
-  cut(pd, 2);
+  const pd = startPd(3, IDLE);
+  splitRegions(pd, 2);
   pd.pass(70_000);
-  expect(created(pd)).toEqual([]);
+  expect(createdOperators(pd)).toEqual([]);
 });
 
 test('store:Y2 a split and a start of PD each put merges off', () => {
   const pd = withSizes([900]);
   pd.pass(6000);
   must(pd.regions.get(1), 'a Region').size = 100;
-  cut(pd, 1);
+  splitRegions(pd, 1);
   pd.pass(4000);
   pd.reboot();
   pd.pass(4000);
@@ -95,7 +102,7 @@ test.each([
 
 test('store:Y2 a Region does not follow its neighbor to a store that is being emptied', () => {
   const pd = withSizes([100, 900], { 'schedule.replica-schedule-limit': 0 });
-  become(pd, { 1: 'Voter', 2: 'Voter', 4: 'Voter' }, 1);
+  setRoles(pd, { 1: 'Voter', 2: 'Voter', 4: 'Voter' }, 1);
   pd.beat();
   expect(pd.ask({ type: 'delete-store', store: 4 })).toBeNull();
   pd.pass(7000);
@@ -107,11 +114,13 @@ test.each([0, 1])(
   (place) => {
     const pd = withSizes([900, 900]);
     const [source = 0] = idsOf(pd);
-    become(pd, { 1: 'Voter', 2: 'Voter', 4: 'Voter' }, 1);
+    setRoles(pd, { 1: 'Voter', 2: 'Voter', 4: 'Voter' }, 1);
     pd.beat();
     expect(pd.ask({ type: 'merge-region', region: source, target: 1 })).toBeNull();
     pd.pass(3000);
-    expect(created(pd).map(({ steps }) => steps.map(({ type }) => type).join(' '))).toEqual([
+    expect(
+      createdOperators(pd).map(({ steps }) => steps.map(({ type }) => type).join(' ')),
+    ).toEqual([
       'AddLearner ChangePeerV2Enter ChangePeerV2Leave RemovePeer MergeRegion',
       'MergeRegion',
     ]);

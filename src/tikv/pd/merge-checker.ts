@@ -112,8 +112,8 @@ function mergeProposal(
   if (source.leader === null) return `PD knows no leader of Region ${from.id}.`;
   if (areOnSameStores(from, to))
     return { regionId: from.id, desc, kinds, priority, reason, steps: [merge] };
-  const wish = { peers: presentPeers(to), leader: null };
-  const moves = propose(view, source, wish, { desc, kind: kinds[0], priority, reason });
+  const request = { peers: presentPeers(to), leader: null };
+  const moves = propose(view, source, request, { desc, kind: kinds[0], priority, reason });
   if (!isProposal(moves)) return moves;
   const all = [...new Set([...kinds, ...moves.kinds])];
   return { ...moves, kinds: all, steps: [...moves.steps, merge] };

@@ -14,7 +14,7 @@ export interface TargetPeer {
   readonly role: 'Voter' | 'Learner';
 }
 
-export interface Wish {
+export interface TargetLayout {
   readonly peers: readonly TargetPeer[];
   /** Null picks the best store. The current leader is preferred if it stays a voter and its store is not being emptied. */
   readonly leader: StoreId | null;
@@ -47,18 +47,18 @@ interface Changes {
 }
 
 /** Builds the steps that lead to the target layout, or returns the reason why that is not possible. */
-export function buildSteps(known: KnownRegion, wish: Wish, place: BuildPlace): Built {
+export function buildSteps(known: KnownRegion, layout: TargetLayout, place: BuildPlace): Built {
   const { region, leader } = known;
   if (isJoint(region)) return no(`Region ${region.id} is in a joint configuration`);
   if (leader === null) return no(`PD knows no leader of Region ${region.id}`);
-  if (!wish.peers.some(({ role }) => role === 'Voter')) return no('no voter would be left');
-  const changes = changesOf(known, wish, place);
+  if (!layout.peers.some(({ role }) => role === 'Voter')) return no('no voter would be left');
+  const changes = changesOf(known, layout, place);
   if (changes === null) return no('PD has no id for a new peer at this moment');
-  const target = chooseLeader(known, wish, place);
+  const target = chooseLeader(known, layout, place);
   if (target === null) return no('no other store could lead');
   const moves = changes.added.length + changes.removed.length + changes.promoted.length;
   const isSingle = moves <= 1 && changes.demoted.length === 0;
-  const transfer = transferSteps(leader, target, wish);
+  const transfer = transferSteps(leader, target, layout);
   const steps = isSingle
     ? singleSteps(changes, transfer)
     : jointSteps(known, changes, { target, transfer });
@@ -69,9 +69,13 @@ export function buildSteps(known: KnownRegion, wish: Wish, place: BuildPlace): B
   return { ok: true, steps, kinds };
 }
 
-function changesOf({ region }: KnownRegion, wish: Wish, place: BuildPlace): Changes | null {
+function changesOf(
+  { region }: KnownRegion,
+  layout: TargetLayout,
+  place: BuildPlace,
+): Changes | null {
   const changes: Changes = { added: [], removed: [], promoted: [], demoted: [] };
-  for (const wanted of wish.peers) {
+  for (const wanted of layout.peers) {
     const peer = region.peers.find(({ storeId }) => storeId === wanted.storeId);
     if (peer === undefined) {
       const peerId = place.newPeerId();
@@ -83,7 +87,7 @@ function changesOf({ region }: KnownRegion, wish: Wish, place: BuildPlace): Chan
     if (wanted.role === 'Voter' && peer.role === 'Learner') changes.promoted.push(at);
     if (wanted.role === 'Learner' && peer.role === 'Voter') changes.demoted.push(at);
   }
-  const kept = new Set(wish.peers.map(({ storeId }) => storeId));
+  const kept = new Set(layout.peers.map(({ storeId }) => storeId));
   changes.removed.push(...region.peers.filter(({ storeId }) => !kept.has(storeId)));
   return changes;
 }
@@ -92,9 +96,9 @@ function changesOf({ region }: KnownRegion, wish: Wish, place: BuildPlace): Chan
  * Prefers the current leader if it stays, then existing voters, then new ones. Among those, the store with the fewest
  * leaders comes first. (setTargetLeaderIfNotExist)
  */
-function chooseLeader(known: KnownRegion, wish: Wish, place: BuildPlace): StoreId | null {
-  if (wish.leader !== null) return wish.leader;
-  const voters = wish.peers.filter(({ role }) => role === 'Voter').map(({ storeId }) => storeId);
+function chooseLeader(known: KnownRegion, layout: TargetLayout, place: BuildPlace): StoreId | null {
+  if (layout.leader !== null) return layout.leader;
+  const voters = layout.peers.filter(({ role }) => role === 'Voter').map(({ storeId }) => storeId);
   const present = known.leader?.storeId ?? 0;
   const silent = new Set(
     [...known.down.map(({ peer }) => peer), ...known.pending].map((p) => p.storeId),
@@ -116,7 +120,7 @@ function chooseLeader(known: KnownRegion, wish: Wish, place: BuildPlace): StoreI
   return best ?? null;
 }
 
-function transferSteps(leader: Peer, toStore: StoreId, { leaders }: Wish): OperatorStep[] {
+function transferSteps(leader: Peer, toStore: StoreId, { leaders }: TargetLayout): OperatorStep[] {
   if (leader.storeId === toStore) return [];
   const toStores = leaders === undefined ? {} : { toStores: leaders };
   return [{ type: 'TransferLeader', fromStore: leader.storeId, toStore, ...toStores }];

@@ -24,10 +24,16 @@ import type { Operator, OperatorPlan, OperatorStep } from './operator-types.ts';
 import type { Proposal } from './proposal.ts';
 import type { KnownRegion, RegionTree } from './regions.ts';
 import { stepMakesProgress } from './rules.ts';
-import { nextSetback, type Setback, type Setbacks } from './setbacks.ts';
+import { nextStall, type StallRecord, type StallRecords } from './stalls.ts';
 import { limitedMoves, type StoreLimits } from './store-limit.ts';
 import { isUp, type StoreList } from './stores.ts';
-import { generatingTime, isCopying, patienceOf, stuckReason, targetOfStep } from './stuck-step.ts';
+import {
+  generatingTime,
+  isCopying,
+  stallTimeoutOf,
+  stuckReason,
+  targetOfStep,
+} from './stuck-step.ts';
 
 export type PdSink = Sink<PdResponse | PdOrder, PdEvent>;
 
@@ -58,21 +64,21 @@ type Ending = Extract<PdEvent, { type: 'pd/operator-ended' }>['status'];
  * Tracks how long an operator's current step has gone without progress. PD adds up the intervals between its periodic
  * checks instead of reading the clock, so a clock jump or a pause does not make a step look stuck.
  */
-export interface Wait {
+export interface StepWait {
   readonly length: Micros;
   /** The value of `length` when the Region's last heartbeat arrived. */
   readonly heardAt: Micros;
 }
 
-const NO_WAIT: Wait = { length: 0, heardAt: 0 };
+const NO_WAIT: StepWait = { length: 0, heardAt: 0 };
 
 export class OperatorController {
   readonly #parts: ControllerParts;
   readonly #operators: Map<RegionId, Operator>;
   /** When each operator's order was last sent to the Region's leader. */
   readonly #sent: Map<RegionId, Micros>;
-  readonly #waits: Map<RegionId, Wait>;
-  readonly #setbacks: Map<RegionId, Setback>;
+  readonly #waits: Map<RegionId, StepWait>;
+  readonly #setbacks: Map<RegionId, StallRecord>;
   #next: number;
 
   constructor(parts: ControllerParts, saved?: SavedOperators) {
@@ -88,7 +94,7 @@ export class OperatorController {
     return this.#operators;
   }
 
-  get setbacks(): Setbacks {
+  get setbacks(): StallRecords {
     return this.#setbacks;
   }
 
@@ -257,13 +263,13 @@ export class OperatorController {
     const { length: before, heardAt } = this.#waits.get(regionId) ?? NO_WAIT;
     const length = before + passed;
     this.#waits.set(regionId, { length, heardAt });
-    const patience = patienceOf(settings);
+    const patience = stallTimeoutOf(settings);
     const allowed = patience + generatingTime(step, known, place);
     if (length <= allowed) return false;
     const isReported = 2 * heardAt >= length;
     const why = stuckReason(step, known, { stores: place.stores, isReported });
     const stuck = { desc, store: isReported ? targetOfStep(step) : null };
-    const setback = nextSetback(this.#setbacks.get(regionId), stuck, { now: sink.now, patience });
+    const setback = nextStall(this.#setbacks.get(regionId), stuck, { now: sink.now, patience });
     this.#setbacks.set(regionId, setback);
     this.#end(
       operator,

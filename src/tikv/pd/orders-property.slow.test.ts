@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { below, between, newRng, pick } from '../../base/rng.ts';
 import { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
-import { cut, rule } from '../../testing/harness/drivers/pd-hands.ts';
+import { splitRegions, rule } from '../../testing/harness/drivers/pd-setup.ts';
 import type { PdCommand } from './command.ts';
 import type { PlacementRule } from './placement-rules.ts';
 
@@ -18,7 +18,7 @@ test.each(SEEDS)('PD rests in the end, seed %i', (seed) => {
   const pd = new PdHarness({ 'replication.max-replicas': 3 }, seed);
   pd.copiesTakeTime = true;
   pd.begin(3);
-  cut(pd, between(rng, 1, 12));
+  splitRegions(pd, between(rng, 1, 12));
   for (const hand of pd.regions.values()) hand.size = between(rng, 0, 600);
   const stores = between(rng, 3, 7);
   for (let id = 4; id <= stores; id++) pd.addStore(id);

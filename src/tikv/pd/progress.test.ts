@@ -2,7 +2,13 @@
 import { describe, expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import type { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
-import { become, bench, created, cut, IDLE } from '../../testing/harness/drivers/pd-hands.ts';
+import {
+  setRoles,
+  startPd,
+  createdOperators,
+  splitRegions,
+  IDLE,
+} from '../../testing/harness/drivers/pd-setup.ts';
 import { encodeRawKey } from '../raftstore/raw-codec.ts';
 
 const LIVENESS = 'pd/liveness-by-heartbeat';
@@ -23,10 +29,10 @@ describe('membership and liveness are two facts', () => {
       state: 'Offline',
     },
   ])('a learner takes the place of a dead, deleted voter: %j', ({ broken, restarts, ...end }) => {
-    const pd = bench(4, { ...IDLE, 'schedule.replica-schedule-limit': 0 });
+    const pd = startPd(4, { ...IDLE, 'schedule.replica-schedule-limit': 0 });
     pd.broken.rules = broken;
     pd.kill(3);
-    become(pd, { 1: 'Voter', 2: 'Voter', 3: 'Voter', 4: 'Learner' }, 1);
+    setRoles(pd, { 1: 'Voter', 2: 'Voter', 3: 'Voter', 4: 'Learner' }, 1);
     pd.ask({ type: 'delete-store', store: 3 });
     pd.pass(5000);
     if (restarts) pd.reboot();
@@ -36,7 +42,7 @@ describe('membership and liveness are two facts', () => {
   });
 
   test('a dead store that is kept after all is never shown as up', () => {
-    const pd = bench(4, { ...IDLE, 'schedule.replica-schedule-limit': 0 });
+    const pd = startPd(4, { ...IDLE, 'schedule.replica-schedule-limit': 0 });
     pd.ask({ type: 'delete-store', store: 3 });
     pd.kill(3);
     pd.pass(20_000);
@@ -47,8 +53,8 @@ describe('membership and liveness are two facts', () => {
   });
 
   test('a live store that is being emptied leads a Region out of a joint configuration', () => {
-    const pd = bench(5);
-    become(pd, { 1: 'DemotingVoter', 2: 'IncomingVoter' }, 1);
+    const pd = startPd(5);
+    setRoles(pd, { 1: 'DemotingVoter', 2: 'IncomingVoter' }, 1);
     pd.beat();
     pd.ask({ type: 'delete-store', store: 2 });
     pd.pass(15_000);
@@ -67,7 +73,7 @@ describe('a step that cannot succeed', () => {
       'S1 has not split the Region',
     ],
   ] as const)('is given up after six seconds: %j', (command, why) => {
-    const pd = bench(4);
+    const pd = startPd(4);
     pd.obeys = false;
     pd.ask(command);
     pd.pass(5500);
@@ -80,7 +86,7 @@ describe('a step that cannot succeed', () => {
     { broken: [], ended: ['S1 is the leader and cannot be demoted'] },
     { broken: [PROGRESS], ended: [] },
   ])('a voter that leads again is not demoted: %j', ({ broken, ended }) => {
-    const pd = bench(3);
+    const pd = startPd(3);
     pd.broken.rules = broken;
     pd.obeys = false;
     const peers = (['learner', 'voter', 'voter'] as const).map((role, i) => ({
@@ -98,7 +104,7 @@ describe('a step that cannot succeed', () => {
   });
 
   test('a split whose key went to another Region is not called a success', () => {
-    const pd = bench(3);
+    const pd = startPd(3);
     pd.ask({ type: 'split-region', region: 1, policy: 'usekey', space: 'raw', keys: ['m'] });
     pd.split(1, encodeRawKey('c'));
     pd.pass(1000);
@@ -111,12 +117,12 @@ describe('a step that cannot succeed', () => {
   });
 
   test('Regions that are stuck do not keep the others waiting', () => {
-    const pd = bench(4);
-    cut(pd, 5);
+    const pd = startPd(4);
+    splitRegions(pd, 5);
     pd.obeys = false;
     pd.ask({ type: 'delete-store', store: 3 });
     pd.pass(20_000);
-    expect(new Set(created(pd).map(({ regionId }) => regionId)).size).toBe(6);
+    expect(new Set(createdOperators(pd).map(({ regionId }) => regionId)).size).toBe(6);
     pd.obeys = true;
     pd.pass(20_000);
     expect(pd.stateOf(3)).toBe('Tombstone');

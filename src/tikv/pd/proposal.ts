@@ -3,7 +3,7 @@
 
 import type { StoreId } from '../ids.ts';
 import type { Region } from '../raftstore/region.ts';
-import { buildSteps, type TargetPeer, type Wish } from './operator-builder.ts';
+import { buildSteps, type TargetPeer, type TargetLayout } from './operator-builder.ts';
 import type { OperatorKind, OperatorPlan, OperatorPriority } from './operator-types.ts';
 import { rulesLetLead, takesLeaders } from './placement.ts';
 import type { KnownRegion } from './regions.ts';
@@ -24,11 +24,11 @@ interface Reasoned {
 export function propose(
   view: ClusterView,
   known: KnownRegion,
-  wish: Wish,
+  layout: TargetLayout,
   what: Reasoned,
 ): Proposal | string {
   const { newPeerId } = view;
-  const built = buildSteps(known, wish, {
+  const built = buildSteps(known, layout, {
     newPeerId,
     mayLead: (store) => takesLeaders(view, store) && rulesLetLead(view, known, store),
     stays: (id) => {
@@ -52,8 +52,8 @@ export function transferLeader(
   what: Reasoned,
 ): Proposal | null {
   const leaders = to.length > 1 ? { leaders: to } : {};
-  const wish = { peers: presentPeers(known.region), leader: to[0], ...leaders };
-  const made = propose(view, known, wish, what);
+  const layout = { peers: presentPeers(known.region), leader: to[0], ...leaders };
+  const made = propose(view, known, layout, what);
   return isProposal(made) ? made : null;
 }
 

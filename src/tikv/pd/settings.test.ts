@@ -2,20 +2,20 @@
 
 import { expect, test } from 'vitest';
 import {
-  become,
-  bench,
-  cut,
+  setRoles,
+  startPd,
+  splitRegions,
   descs,
   IDLE,
   labelled,
-} from '../../testing/harness/drivers/pd-hands.ts';
+} from '../../testing/harness/drivers/pd-setup.ts';
 import type { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
 
 type Setup = (pd: PdHarness) => void;
 
 const extraReplica: Setup = (pd) =>
-  become(pd, { 1: 'Voter', 2: 'Voter', 3: 'Voter', 4: 'Voter' }, 1);
-const missingReplica: Setup = (pd) => become(pd, { 1: 'Voter', 2: 'Voter' }, 1);
+  setRoles(pd, { 1: 'Voter', 2: 'Voter', 3: 'Voter', 4: 'Voter' }, 1);
+const missingReplica: Setup = (pd) => setRoles(pd, { 1: 'Voter', 2: 'Voter' }, 1);
 const sharedZone: Setup = (pd) => labelled(pd, 'zone', ['a', 'a', 'b', 'c']);
 const deletedStore: Setup = (pd) => void pd.ask({ type: 'delete-store', store: 2 });
 
@@ -28,12 +28,12 @@ const threeSnapshots: Setup = (pd) => {
 const twoLaggingReplicas: Setup = (pd) => {
   pd.lags = ({ storeId }) => storeId === 3;
   pd.free = (store) => (store === 4 ? 0 : 900_000);
-  cut(pd, 2);
+  splitRegions(pd, 2);
   missingReplica(pd);
 };
 
 const fourLeaders: Setup = (pd) => {
-  cut(pd, 3);
+  splitRegions(pd, 3);
   pd.settings['schedule.leader-schedule-limit'] = 1;
 };
 
@@ -41,7 +41,7 @@ const fourLeaders: Setup = (pd) => {
 const smallRegions: Setup = (pd) => {
   pd.settings['schedule.max-merge-region-keys'] = 10;
   pd.settings['schedule.split-merge-interval'] = 0;
-  cut(pd, 1);
+  splitRegions(pd, 1);
 };
 
 test.for<[string, number | boolean, number | boolean, string, Setup]>([
@@ -56,7 +56,7 @@ test.for<[string, number | boolean, number | boolean, string, Setup]>([
   ['merge-schedule-limit', 2, 0, 'merge-region', smallRegions],
 ])('with schedule.%s at %s but not %s, PD starts %s', ([name, acts, rests, operator, setup]) => {
   const started = [acts, rests].map((value) => {
-    const pd = bench(4, { ...IDLE, [`schedule.${name}`]: value });
+    const pd = startPd(4, { ...IDLE, [`schedule.${name}`]: value });
     setup(pd);
     pd.pass(3000);
     return descs(pd)[0];

@@ -35,7 +35,7 @@ interface StoredStore {
 }
 
 /** How long a store must be silent before PD shows it as Disconnected, and as Down. */
-export interface Patience {
+export interface LivenessTimeouts {
   readonly disconnect: Micros;
   readonly down: Micros;
 }
@@ -95,9 +95,9 @@ export function storeFromRow(row: Plain, now: Micros): KnownStore {
 export class StoreList {
   /** The stores, sorted by id. */
   readonly #stores = newList<KnownStore>();
-  readonly #timeouts: () => Patience;
+  readonly #timeouts: () => LivenessTimeouts;
 
-  constructor(timeouts: () => Patience, stores: readonly KnownStore[]) {
+  constructor(timeouts: () => LivenessTimeouts, stores: readonly KnownStore[]) {
     this.#timeouts = timeouts;
     for (const store of stores) this.set(store);
   }

@@ -16,13 +16,13 @@ export interface StepPlace {
 }
 
 /** How long a step may show no progress: enough for an election, or for PD to notice a silent store first. */
-export const patienceOf = (settings: Settings): Micros =>
+export const stallTimeoutOf = (settings: Settings): Micros =>
   2 * microsOf(settings['pd.max-store-disconnect']);
 
 /** Returns whether the Region has gone unreported for so long that an order would reach no leader. */
 export const isUnheard = ({ flow }: KnownRegion, { now, settings }: StepPlace): boolean =>
   now - flow.since >
-  microsOf(settings['raftstore.pd-heartbeat-tick-interval']) + patienceOf(settings);
+  microsOf(settings['raftstore.pd-heartbeat-tick-interval']) + stallTimeoutOf(settings);
 
 const isDownOn = ({ down }: KnownRegion, store: StoreId): boolean =>
   down.some(({ peer }) => peer.storeId === store);

@@ -19,7 +19,7 @@ import {
 import type { KnownRegion, RegionTree } from './regions.ts';
 import { isHot, type FlowKind } from './hot-cache.ts';
 import { livenessByHeartbeat, refitReplicas, stepMakesProgress } from './rules.ts';
-import type { Setbacks } from './setbacks.ts';
+import type { StallRecords } from './stalls.ts';
 import type { StoreLimits } from './store-limit.ts';
 import { isMember, type KnownStore, type StoreList } from './stores.ts';
 import { isUnheard } from './stuck-step.ts';
@@ -37,7 +37,7 @@ export interface ViewParts {
   readonly isSlow: (store: StoreId) => boolean;
   readonly isGranted: (store: StoreId) => boolean;
   readonly limits: StoreLimits;
-  readonly setbacks: Setbacks;
+  readonly setbacks: StallRecords;
   readonly splitAt: (region: RegionId) => Micros;
   /** The rules that are switched off. */
   readonly broken: readonly string[];
@@ -73,7 +73,7 @@ export class ClusterView {
   /** Returns when the Region was last split. If PD has seen no split of it, this is the time at which PD started. */
   readonly splitAt: (region: RegionId) => Micros;
   readonly all: readonly KnownRegion[];
-  readonly #setbacks: Setbacks;
+  readonly #setbacks: StallRecords;
   readonly #influence: Influence;
   readonly #byStore = new Map<StoreId, OnStore>();
   #isCounted = false;

@@ -8,7 +8,7 @@ import {
   conf,
   led,
   message,
-  outcome,
+  raftResult,
 } from '../../testing/harness/drivers/raft-network.ts';
 import type { ConfChangeSingle, ConfChangeTransition, ConfChangeV2 } from './conf-change.ts';
 
@@ -73,7 +73,7 @@ describe('applying', () => {
     const node = new BenchNode(1, { voters: [1, 2] });
     expect(node.raw.applyConfChange({ v1: remove(2) })).toEqual(conf([1]));
     const last = { v1: remove(1) };
-    expect(outcome(() => node.raw.applyConfChange(last))).toBe('ConfChangeError');
+    expect(raftResult(() => node.raw.applyConfChange(last))).toBe('ConfChangeError');
     expect(node.raw.status().confState).toEqual(conf([1]));
   });
 

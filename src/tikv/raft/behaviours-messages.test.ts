@@ -8,7 +8,7 @@ import {
   entries,
   led,
   message,
-  outcome,
+  raftResult,
 } from '../../testing/harness/drivers/raft-network.ts';
 import type { Message, MessageType } from './message.ts';
 import { step } from './step.ts';
@@ -146,7 +146,7 @@ describe('an answer at the leader', () => {
 
 describe('proposals', () => {
   const proposeAt = (node: BenchNode, text = 'x') =>
-    outcome(() => node.raw.propose('', bytesOf(text)));
+    raftResult(() => node.raw.propose('', bytesOf(text)));
 
   test('etcd:R22 a follower passes them on to the leader', () => {
     const bench = led(3);
@@ -220,7 +220,7 @@ describe('what may not come from outside', () => {
     'etcd:R27 %s',
     (type) => {
       const node = new BenchNode(1);
-      expect(outcome(() => node.raw.step(message(type, { term: 1 })))).toBe('StepLocalMsg');
+      expect(raftResult(() => node.raw.step(message(type, { term: 1 })))).toBe('StepLocalMsg');
     },
   );
 
@@ -232,6 +232,6 @@ describe('what may not come from outside', () => {
   ] as const)('etcd:R27 %s of a stranger', (type) => {
     const node = new BenchNode(1);
     const stranger = message(type, { from: 9, term: 1 });
-    expect(outcome(() => node.raw.step(stranger))).toBe('StepPeerNotFound');
+    expect(raftResult(() => node.raw.step(stranger))).toBe('StepPeerNotFound');
   });
 });

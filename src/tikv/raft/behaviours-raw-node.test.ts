@@ -10,7 +10,7 @@ import {
   entry,
   led,
   message,
-  outcome,
+  raftResult,
   snapshotAt,
 } from '../../testing/harness/drivers/raft-network.ts';
 import { encodeConfChange } from './conf-change.ts';
@@ -350,7 +350,9 @@ describe('options', () => {
     [{ maxElectionTick: 10 }],
     [{ maxSizePerMsg: 2, maxUncommittedSize: 1 }],
   ] as [Partial<Config>][])('etcd:W12 %j is no configuration', (wrong) => {
-    expect(outcome(() => newRawNode({ ...base, ...wrong }, newMemStorage()))).toBe('ConfigInvalid');
+    expect(raftResult(() => newRawNode({ ...base, ...wrong }, newMemStorage()))).toBe(
+      'ConfigInvalid',
+    );
   });
 
   test('etcd:W12 the least one is', () => {

@@ -8,12 +8,12 @@ import {
   conf,
   led,
   message,
-  outcome,
+  raftResult,
   snapshotAt,
 } from '../../testing/harness/drivers/raft-network.ts';
-import type { Message, Snapshot } from './message.ts';
+import type { Message, RaftSnapshot } from './message.ts';
 
-const give = (snapshot: Snapshot, fields: Partial<Message> = {}) =>
+const give = (snapshot: RaftSnapshot, fields: Partial<Message> = {}) =>
   message('MsgSnapshot', { term: 11, snapshot, ...fields });
 
 const appendsTo = (messages: readonly Message[], to: number) =>
@@ -224,7 +224,7 @@ describe('who asks for it', () => {
   });
 
   test('etcd:S12 it is refused at a leader, without one, and while it is asked for', () => {
-    const ask = (node: BenchNode) => outcome(() => node.raw.requestSnapshot());
+    const ask = (node: BenchNode) => raftResult(() => node.raw.requestSnapshot());
     expect(ask(new BenchNode(1))).toBe('RequestSnapshotDropped');
     const bench = settled();
     expect(ask(bench.node(1))).toBe('RequestSnapshotDropped');

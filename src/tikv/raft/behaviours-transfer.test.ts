@@ -8,7 +8,7 @@ import {
   cluster,
   led,
   message,
-  outcome,
+  raftResult,
 } from '../../testing/harness/drivers/raft-network.ts';
 import type { ConfChange } from './conf-change.ts';
 import type { Message } from './message.ts';
@@ -157,7 +157,9 @@ describe('reads', () => {
     expect(states(bench.node(1))).toEqual([[2, 'a']]);
     expect(states(bench.node(2))).toEqual([[2, 'b']]);
     expect(bench.delivered.some((m) => m.msgType === 'MsgHeartbeat')).toBe(false);
-    expect(outcome(() => new BenchNode(1, { readOnlyOption: 'LeaseBased' }))).toBe('ConfigInvalid');
+    expect(raftResult(() => new BenchNode(1, { readOnlyOption: 'LeaseBased' }))).toBe(
+      'ConfigInvalid',
+    );
   });
 
   test('etcd:X3 a leader that has committed nothing in its term drops them', () => {

@@ -40,10 +40,10 @@ export interface Config {
 }
 
 /** A validated configuration with all defaults filled in. */
-export type Settings = Required<Config>;
+export type ResolvedConfig = Required<Config>;
 
-export function settingsOf(config: Config): Settings {
-  const settings: Settings = {
+export function settingsOf(config: Config): ResolvedConfig {
+  const settings: ResolvedConfig = {
     applied: 0,
     maxSizePerMsg: 0,
     maxUncommittedSize: NO_LIMIT,
@@ -68,7 +68,7 @@ export function settingsOf(config: Config): Settings {
   return settings;
 }
 
-function validate(s: Settings): void {
+function validate(s: ResolvedConfig): void {
   refuseUnless(s.id > 0, 'id must not be 0');
   refuseUnless(s.heartbeatTick > 0, 'heartbeatTick must be above 0');
   refuseUnless(s.electionTick > s.heartbeatTick, 'electionTick must be above heartbeatTick');

@@ -6,7 +6,7 @@ import { commitTo } from './commit-rule.ts';
 import { membershipOf } from './configuration.ts';
 import type { Entry } from './entry.ts';
 import { snapshotMember } from './membership-rules.ts';
-import { newMessage, type Draft, type Message, type Snapshot } from './message.ts';
+import { newMessage, type Draft, type Message, type RaftSnapshot } from './message.ts';
 import { postConfChange } from './membership.ts';
 import { becomeFollower, type Raft } from './raft.ts';
 import {
@@ -160,7 +160,7 @@ export function handleSnapshot(raft: Raft, message: Message): void {
 type Ignored = 'older' | 'not-member' | 'not-follower' | 'log-has-it';
 
 /** Replaces the log and the membership with the snapshot's. Returns null on success, or the reason for ignoring it. */
-export function restore(raft: Raft, snapshot: Snapshot): Ignored | null {
+export function restore(raft: Raft, snapshot: RaftSnapshot): Ignored | null {
   const { log } = raft;
   const { index, term, confState } = snapshot.metadata;
   if (!holds(snapshotNewer, { index, committed: log.committed }, raft.broken)) return 'older';

@@ -4,12 +4,12 @@
 import { campaign, win } from './campaign.ts';
 import { commitTo } from './commit-rule.ts';
 import { restore } from './follow.ts';
-import type { Snapshot } from './message.ts';
+import type { RaftSnapshot } from './message.ts';
 import { becomeFollower, type Raft } from './raft.ts';
 import { bcastAppend } from './replicate.ts';
 
 /** Replaces the log with a snapshot, although no leader has sent it. */
-export function restoreByForce(raft: Raft, snapshot: Snapshot): void {
+export function restoreByForce(raft: Raft, snapshot: RaftSnapshot): void {
   becomeFollower(raft, raft.term, 0);
   restore(raft, snapshot);
 }

@@ -4,12 +4,12 @@
 import { NONE, pushed } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
 import type { Entry } from './entry.ts';
-import type { Snapshot } from './message.ts';
+import type { RaftSnapshot } from './message.ts';
 
 export class Unstable {
   offset: number;
   entries: readonly Entry[] = NONE;
-  snapshot: Snapshot | null = null;
+  snapshot: RaftSnapshot | null = null;
 
   constructor(offset: number) {
     this.offset = offset;
@@ -53,7 +53,7 @@ export class Unstable {
     this.snapshot = null;
   }
 
-  restore(snapshot: Snapshot): void {
+  restore(snapshot: RaftSnapshot): void {
     this.entries = NONE;
     this.offset = snapshot.metadata.index + 1;
     this.snapshot = snapshot;

@@ -41,7 +41,7 @@ export interface SnapshotMetadata {
   readonly term: number;
 }
 
-export interface Snapshot {
+export interface RaftSnapshot {
   readonly data: Bytes;
   readonly metadata: SnapshotMetadata;
 }
@@ -72,7 +72,7 @@ export interface Message {
   readonly entries: readonly Entry[];
   readonly commit: number;
   readonly commitTerm?: number;
-  readonly snapshot?: Snapshot;
+  readonly snapshot?: RaftSnapshot;
   readonly reject?: boolean;
   readonly rejectHint?: number;
   readonly requestSnapshot?: number;

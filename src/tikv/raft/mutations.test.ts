@@ -12,7 +12,7 @@ import {
   entries,
   led,
   message,
-  outcome,
+  raftResult,
   snapshotAt,
   type BenchOptions,
 } from '../../testing/harness/drivers/raft-network.ts';
@@ -187,7 +187,7 @@ const BY_RULE: Record<string, Scenario> = {
     node.win();
     const change = { v1: { type: 'AddLearnerNode', nodeId: 3 } } as const;
     node.raw.proposeConfChange('', change);
-    return outcome(() => node.handle()) === 'ConfChangeError';
+    return raftResult(() => node.handle()) === 'ConfChangeError';
   },
   'raft/conf-one-voter': (o) => {
     const node = new BenchNode(1, o);

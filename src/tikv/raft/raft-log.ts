@@ -10,7 +10,7 @@
 import { assert, AssertionFailed } from '../../base/assert.ts';
 import { isConfChange, limitSize, NO_ENTRIES, NO_LIMIT, type Entry } from './entry.ts';
 import { Unstable } from './log-unstable.ts';
-import type { Snapshot } from './message.ts';
+import type { RaftSnapshot } from './message.ts';
 import type { Storage } from './storage.ts';
 
 export class RaftLog {
@@ -142,7 +142,7 @@ export class RaftLog {
     return true;
   }
 
-  restore(snapshot: Snapshot): void {
+  restore(snapshot: RaftSnapshot): void {
     const { index } = snapshot.metadata;
     assert(index >= this.committed, 'a snapshot would take the log back');
     // The snapshot replaces the log, but is not on disk yet. Of the entries on disk, only the committed ones are sure
@@ -152,7 +152,7 @@ export class RaftLog {
     this.unstable.restore(snapshot);
   }
 
-  snapshot(requestIndex: number, to: number): Snapshot {
+  snapshot(requestIndex: number, to: number): RaftSnapshot {
     const waiting = this.unstable.snapshot;
     if (waiting !== null && waiting.metadata.index >= requestIndex) return waiting;
     return this.store.snapshot(requestIndex, to);

@@ -8,7 +8,7 @@ import { isOn } from '../rules/decide.ts';
 import type { Broken } from '../rules/rule.ts';
 import { preVoteFirst, randomizeTimeout } from './election-rules.ts';
 import type { RaftEvent } from './event.ts';
-import type { Config, ReadOnlyOption, Settings } from './config.ts';
+import type { Config, ReadOnlyOption, ResolvedConfig } from './config.ts';
 import { settingsOf } from './config.ts';
 import { membershipOf } from './configuration.ts';
 import type { HardState, Message, ReadState, SoftState, StateRole } from './message.ts';
@@ -20,7 +20,7 @@ import { Tracker } from './tracker.ts';
 
 export class Raft {
   readonly id: number;
-  readonly settings: Settings;
+  readonly settings: ResolvedConfig;
   /** The rules that are switched off or replaced on this peer. */
   broken: Broken;
   readonly region: number;

@@ -38,7 +38,7 @@ import {
 } from './ready.ts';
 import { bcastAppend, bcastHeartbeat } from './replicate.ts';
 import { loadRaft, saveRaft } from './save.ts';
-import { statusOf, tellProgress, type Status } from './status.ts';
+import { statusOf, reportProgress, type Status } from './status.ts';
 import { step } from './step.ts';
 import type { Storage } from './storage.ts';
 import { tick } from './tick.ts';
@@ -378,7 +378,7 @@ export class RawNode {
   /** Returns the events since the previous call. */
   takeEvents(): readonly RaftEvent[] {
     const { raft } = this;
-    if (raft.trace && raft.role === 'Leader') tellProgress(raft);
+    if (raft.trace && raft.role === 'Leader') reportProgress(raft);
     const { events } = raft;
     raft.events = NONE;
     return events;

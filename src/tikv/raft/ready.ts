@@ -15,7 +15,7 @@ import {
   type HardState,
   type Message,
   type ReadState,
-  type Snapshot,
+  type RaftSnapshot,
   type SoftState,
 } from './message.ts';
 import { persistBeforeSend, persistTerm, persistVote } from './persistence-rules.ts';
@@ -28,7 +28,7 @@ export interface Ready {
   readonly hs: HardState | undefined;
   readonly readStates: readonly ReadState[];
   readonly entries: readonly Entry[];
-  readonly snapshot: Snapshot | undefined;
+  readonly snapshot: RaftSnapshot | undefined;
   readonly committedEntries: readonly Entry[];
   readonly mustSync: boolean;
   /** These messages may be sent before this Ready is on disk. Only a leader has any. */

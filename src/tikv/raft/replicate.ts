@@ -5,7 +5,7 @@ import { assert, must } from '../../base/assert.ts';
 import { holds } from '../rules/decide.ts';
 import type { Entry } from './entry.ts';
 import { StorageError } from './error.ts';
-import { newMessage, type Message, type Snapshot } from './message.ts';
+import { newMessage, type Message, type RaftSnapshot } from './message.ts';
 import type { Progress } from './progress.ts';
 import type { Raft } from './raft.ts';
 import { heartbeatCommitBound, needsSnapshot } from './replication-rules.ts';
@@ -96,7 +96,7 @@ function postpone(raft: Raft, peer: Progress, reason: 'peer-not-active' | 'not-r
   return false;
 }
 
-function readSnapshot(raft: Raft, peer: Progress): Snapshot | null {
+function readSnapshot(raft: Raft, peer: Progress): RaftSnapshot | null {
   try {
     return raft.log.snapshot(peer.pendingRequestSnapshot, peer.id);
   } catch (error) {

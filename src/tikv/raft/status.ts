@@ -4,7 +4,7 @@ import type { ConfState, HardState, SoftState } from './message.ts';
 import type { Progress as PeerProgress, ProgressState } from './progress.ts';
 import { hardState, softState, type Raft } from './raft.ts';
 
-export interface Progress {
+export interface ProgressInfo {
   readonly matched: number;
   readonly nextIdx: number;
   readonly state: ProgressState;
@@ -34,7 +34,7 @@ export interface Status {
   readonly uncommittedSize: number;
   readonly confState: ConfState;
   /** The peers' progress in ascending order of id. Only a leader has any. */
-  readonly progress: ReadonlyMap<number, Progress>;
+  readonly progress: ReadonlyMap<number, ProgressInfo>;
 }
 
 export function statusOf(raft: Raft): Status {
@@ -59,7 +59,7 @@ export function statusOf(raft: Raft): Status {
   };
 }
 
-function flat(peer: PeerProgress, learner: boolean): Progress {
+function flat(peer: PeerProgress, learner: boolean): ProgressInfo {
   return {
     matched: peer.matched,
     nextIdx: peer.nextIdx,
@@ -76,7 +76,7 @@ function flat(peer: PeerProgress, learner: boolean): Progress {
 }
 
 /** Emits events for the changes in the peers' progress since the previous call. */
-export function tellProgress(raft: Raft): void {
+export function reportProgress(raft: Raft): void {
   const { peers } = raft.tracker;
   for (let i = 0; i < peers.length; i++) {
     const peer = peers[i]!;

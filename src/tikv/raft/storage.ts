@@ -9,7 +9,7 @@ import {
   NO_HARD_STATE,
   type ConfState,
   type HardState,
-  type Snapshot,
+  type RaftSnapshot,
 } from './message.ts';
 
 export { StorageError, type StorageErrorKind } from './error.ts';
@@ -31,7 +31,7 @@ export interface Storage {
   firstIndex(): number;
   lastIndex(): number;
   /** A snapshot at or above `requestIndex` for the peer `to`. */
-  snapshot(requestIndex: number, to: number): Snapshot;
+  snapshot(requestIndex: number, to: number): RaftSnapshot;
 }
 
 /** The reference implementation. Its snapshot is at the applied index, with that entry's term and the conf state last set. */
@@ -40,7 +40,7 @@ export interface MemStorage extends Storage {
   setHardState(hardState: HardState): void;
   setConfState(confState: ConfState): void;
   setApplied(index: number): void;
-  applySnapshot(snapshot: Snapshot): void;
+  applySnapshot(snapshot: RaftSnapshot): void;
   /** Drops the entries below `index`. The term at index − 1 stays available. */
   compact(index: number): void;
 }
@@ -81,7 +81,7 @@ class MemoryStorage implements MemStorage {
     return this.#start.index + this.#entries.length;
   }
 
-  snapshot(requestIndex: number, _to: number): Snapshot {
+  snapshot(requestIndex: number, _to: number): RaftSnapshot {
     const index = this.#applied;
     if (index === 0 || index < requestIndex)
       throw new StorageError('SnapshotTemporarilyUnavailable');
@@ -112,7 +112,7 @@ class MemoryStorage implements MemStorage {
     this.#applied = index;
   }
 
-  applySnapshot(snapshot: Snapshot): void {
+  applySnapshot(snapshot: RaftSnapshot): void {
     const { confState, index, term } = snapshot.metadata;
     if (index < this.#start.index) throw new StorageError('Compacted', 'the snapshot is too old');
     this.#start = { index, term };
@@ -135,7 +135,7 @@ class MemoryStorage implements MemStorage {
 }
 
 /** Creates a storage that is empty, starts with a conf state, or has just applied a snapshot. */
-export function newMemStorage(init?: ConfState | Snapshot): MemStorage {
+export function newMemStorage(init?: ConfState | RaftSnapshot): MemStorage {
   const store = new MemoryStorage();
   if (init !== undefined && 'metadata' in init) store.applySnapshot(init);
   else if (init !== undefined) store.setConfState(init);

@@ -2,7 +2,7 @@
 // installed, and with a correct rule they decide exactly as Raft does.
 
 import { assert, must } from '../../base/assert.ts';
-import { ruleSays, type Facts, type FlatRule } from '../../base/flat-rule.ts';
+import { evaluateRule, type Facts, type FlatRule } from '../../base/flat-rule.ts';
 import type { Verdict } from '../rules/rule.ts';
 import { ask, decidedBy, writtenIn, type WrittenRules } from '../rules/written-rules.ts';
 import type { Message } from './message.ts';
@@ -117,5 +117,5 @@ export function couldAnswerRead(raft: Raft): boolean {
   const { incoming } = raft.tracker.members;
   const committedTerm = raft.log.term(raft.log.committed);
   const facts = { voters: incoming.length, committedTerm, myTerm: raft.term };
-  return incoming.some((_, i) => ruleSays(ruleOf(raft, 'read'), { ...facts, acks: i + 1 }));
+  return incoming.some((_, i) => evaluateRule(ruleOf(raft, 'read'), { ...facts, acks: i + 1 }));
 }

@@ -44,13 +44,13 @@ export type AdminCommand =
     };
 
 /** Where to split a Region. `usekey` splits at the given encoded keys, and the other policies split in the middle of the data. */
-export interface WantedSplit {
+export interface SplitOptions {
   readonly policy: 'usekey' | 'scan' | 'approximate';
   readonly keys: readonly Bytes[];
 }
 
 /** A requested change of a store's membership. */
-export interface WantedChange {
+export interface RequestedChange {
   /** `join` adds a new voter, or promotes an existing learner. */
   readonly do: 'join' | 'add-peer' | 'add-learner' | 'promote' | 'demote' | 'remove-peer';
   readonly store: StoreId;
@@ -61,8 +61,8 @@ export type AdminRequest =
   /** With a null index, the log is compacted as far as the periodic log GC would compact it. */
   | { readonly type: 'compact-log'; readonly index: number | null }
   | { readonly type: 'transfer-leader'; readonly to: StoreId }
-  | { readonly type: 'change-peer'; readonly changes: readonly WantedChange[] }
-  | ({ readonly type: 'split' } & WantedSplit)
+  | { readonly type: 'change-peer'; readonly changes: readonly RequestedChange[] }
+  | ({ readonly type: 'split' } & SplitOptions)
   | { readonly type: 'consistency-check' }
   /** A follower asks its leader for a snapshot of everything. */
   | { readonly type: 'request-snapshot' };

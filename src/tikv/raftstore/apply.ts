@@ -5,7 +5,7 @@
 import { AssertionFailed, must } from '../../base/assert.ts';
 import { hashOfHead, hashPlain, type Hash } from '../../base/hash.ts';
 import { NONE, pushed } from '../../base/lists.ts';
-import { remembering } from '../../base/remember.ts';
+import { memoizeByText } from '../../base/memoize.ts';
 import { CFS, type Cf, type KvOp, type KvSnapshot, type WriteBatch } from '../kv/engine.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { PeerId, RegionId, StoreId } from '../ids.ts';
@@ -110,7 +110,7 @@ export function measure(kv: KvSnapshot, region: Region): DataStats {
 /**
  * Caches the hash of each key. The fingerprint of a key-value pair continues from that hash, so every write needs it.
  */
-const HEADS = CFS.map((cf) => remembering((key) => hashOfHead(3, [cf, key])));
+const HEADS = CFS.map((cf) => memoizeByText((key) => hashOfHead(3, [cf, key])));
 
 function fingerprint({ a, b }: Readonly<Hash>, value: Bytes | undefined): number {
   if (value === undefined) return 0;

@@ -10,18 +10,18 @@ import { RaftError } from '../raft/error.ts';
 import { jointCommitted } from '../raft/quorum.ts';
 import type { Tracker } from '../raft/tracker.ts';
 import { decide } from '../rules/decide.ts';
-import { confChangeOf, type PeerChange, type WantedChange } from './admin-command.ts';
+import { confChangeOf, type PeerChange, type RequestedChange } from './admin-command.ts';
 import { changeKeepsLog, changeKeepsQuorum } from './admin-rules.ts';
 import { isJoint } from './peer-storage.ts';
 import { peerById, peerOn, type Peer, type PeerRole, type Region } from './region.ts';
 
 /** Returns how many new peer ids these changes need. */
-export const newPeers = (region: Region, wanted: readonly WantedChange[]): number =>
+export const newPeers = (region: Region, wanted: readonly RequestedChange[]): number =>
   wanted.filter((each) => addsPeer(region, each)).length;
 
-const ADDS: readonly WantedChange['do'][] = ['join', 'add-peer', 'add-learner'];
+const ADDS: readonly RequestedChange['do'][] = ['join', 'add-peer', 'add-learner'];
 
-const addsPeer = (region: Region, { do: kind, store }: WantedChange): boolean =>
+const addsPeer = (region: Region, { do: kind, store }: RequestedChange): boolean =>
   ADDS.includes(kind) && peerOn(region, store) === undefined;
 
 /**
@@ -30,7 +30,7 @@ const addsPeer = (region: Region, { do: kind, store }: WantedChange): boolean =>
  */
 export function changesOf(
   region: Region,
-  wanted: readonly WantedChange[],
+  wanted: readonly RequestedChange[],
   ids: readonly number[],
 ): readonly PeerChange[] | string {
   const changes: PeerChange[] = [];
@@ -54,7 +54,7 @@ export function changesOf(
   return changes;
 }
 
-function wantProblem(want: WantedChange, known: Peer | undefined): string | null {
+function wantProblem(want: RequestedChange, known: Peer | undefined): string | null {
   const store = `S${want.store}`;
   switch (want.do) {
     case 'join':

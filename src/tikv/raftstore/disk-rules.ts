@@ -1,7 +1,7 @@
 // The rules for stores whose disks are full or almost full.
 
 import type { Procedure, Rule } from '../rules/rule.ts';
-import type { Usage } from './message.ts';
+import type { DiskFullness } from './message.ts';
 
 /**
  * When a leader looks for a majority with free disk space, it counts only the replicas that respond. Otherwise it could
@@ -35,7 +35,7 @@ export const forceFeedsSurvivors: Rule<{
  */
 export const reportFullDisk: Rule<{
   /** How full the store's disk is: `Normal`, `AlmostFull` or `AlreadyFull`. */
-  usage: Usage;
+  usage: DiskFullness;
 }> = {
   id: 'raftstore/report-full-disk',
   source: 'tikv components/raftstore/src/store/worker/pd.rs handle_store_heartbeat',

@@ -2,12 +2,12 @@
 // @ci
 import { expect, test } from 'vitest';
 import { runAll } from '../../testing/harness/drivers/lab-of.ts';
-import { type Lab, labAfter } from '../../testing/harness/drivers/lab-after.ts';
+import { type ClusterLab, labAfter } from '../../testing/harness/drivers/lab-after.ts';
 
 const ANSWERING = 'raftstore/room-among-answering';
 const FORCE = 'raftstore/force-feeds-survivors';
 
-const lastOutcome = ({ world }: Lab) => world.clients.c1?.ended.at(-1)?.outcome;
+const lastOutcome = ({ world }: ClusterLab) => world.clients.c1?.ended.at(-1)?.outcome;
 
 test.each([
   ['is dead', 'kill s3'],

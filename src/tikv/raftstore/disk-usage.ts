@@ -9,7 +9,7 @@ import type { PeerId, StoreId } from '../ids.ts';
 import type { RawNode } from '../raft/raw-node.ts';
 import { holds, isOn } from '../rules/decide.ts';
 import { forceFeedsSurvivors, reportFullDisk, roomAmongAnswering } from './disk-rules.ts';
-import type { RaftMessage, RegionError, Usage } from './message.ts';
+import type { RaftMessage, RegionError, DiskFullness } from './message.ts';
 import type { Force } from './recovery.ts';
 import type { Peer, Region } from './region.ts';
 
@@ -17,8 +17,8 @@ import type { Peer, Region } from './region.ts';
 export type DiskFullOpt = 'NotAllowedOnFull' | 'AllowedOnAlmostFull';
 
 interface Saved {
-  readonly usage: Usage;
-  readonly others: readonly (readonly [StoreId, Usage])[];
+  readonly usage: DiskFullness;
+  readonly others: readonly (readonly [StoreId, DiskFullness])[];
 }
 
 type DiskFull = Extract<RegionError, { type: 'DiskFull' }>;
@@ -36,15 +36,15 @@ interface Leading {
 
 type Group = Pick<Leading, 'region' | 'raw' | 'down' | 'unanswering' | 'force'>;
 
-const ROOM: Readonly<Record<Usage, number>> = { Normal: 2, AlmostFull: 1, AlreadyFull: 0 };
+const ROOM: Readonly<Record<DiskFullness, number>> = { Normal: 2, AlmostFull: 1, AlreadyFull: 0 };
 
 export class DiskUsage {
   readonly #storeId: StoreId;
   readonly #broken: { readonly rules: readonly string[] };
   /** The state of this store's own disk. */
-  usage: Usage;
+  usage: DiskFullness;
   /** The other stores whose disks are full or almost full. */
-  readonly #others: Map<StoreId, Usage>;
+  readonly #others: Map<StoreId, DiskFullness>;
 
   constructor(storeId: StoreId, broken: { readonly rules: readonly string[] }, saved: Saved) {
     this.#storeId = storeId;
@@ -54,7 +54,7 @@ export class DiskUsage {
   }
 
   /** The disk usage that this store reports in its heartbeats to PD. */
-  get reported(): Usage {
+  get reported(): DiskFullness {
     const { usage } = this;
     return holds(reportFullDisk, { usage }, this.#broken.rules) ? usage : 'Normal';
   }
@@ -65,7 +65,7 @@ export class DiskUsage {
     else if (this.#others.size > 0) this.#others.delete(fromPeer.storeId);
   }
 
-  of(store: StoreId): Usage {
+  of(store: StoreId): DiskFullness {
     return store === this.#storeId ? this.usage : (this.#others.get(store) ?? 'Normal');
   }
 

@@ -11,7 +11,7 @@ export interface Span {
   readonly last: Bytes;
 }
 
-export interface Latch extends Span {
+export interface RawLatch extends Span {
   readonly command: number;
   isHeld: boolean;
 }
@@ -20,9 +20,9 @@ const overlap = (a: Span, b: Span): boolean => a.first <= b.last && b.first <= a
 
 export class Latches {
   /** The latches in order of arrival. A command waits only for earlier ones, so there can be no deadlock. */
-  readonly #line: Latch[];
+  readonly #line: RawLatch[];
 
-  constructor(line: readonly Latch[] = []) {
+  constructor(line: readonly RawLatch[] = []) {
     this.#line = line.map((latch) => ({ ...latch }));
   }
 
@@ -46,7 +46,7 @@ export class Latches {
     return woken.map((latch) => latch.command);
   }
 
-  save(): Latch[] {
+  save(): RawLatch[] {
     return this.#line.map((latch) => ({ ...latch }));
   }
 }

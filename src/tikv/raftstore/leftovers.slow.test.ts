@@ -2,7 +2,7 @@
 // @ci
 import { expect, test } from 'vitest';
 import {
-  type Lab,
+  type ClusterLab,
   labAfter,
   membersOf,
   problemsOf,
@@ -14,7 +14,7 @@ const SETTINGS = {
   'raftstore.max-leader-missing-duration': 5000,
 };
 
-const regionsOn = ({ world }: Lab, store: string): number[] =>
+const regionsOn = ({ world }: ClusterLab, store: string): number[] =>
   Object.values(world.replicas[store] ?? {}).map(({ region }) => region);
 
 /** S3 misses its removal and the merge, and the stores that could tell it are gone. */

@@ -7,7 +7,7 @@ import type { Message as RaftCoreMessage } from '../raft/message.ts';
 import type { Peer, Region, RegionEpoch } from './region.ts';
 
 /** How full a store's disk is. (disk_usage.proto DiskUsage) */
-export type Usage = 'Normal' | 'AlmostFull' | 'AlreadyFull';
+export type DiskFullness = 'Normal' | 'AlmostFull' | 'AlreadyFull';
 
 /** A Raft message in its envelope. Messages that may create a peer also carry the Region's bounds. */
 export interface RaftMessage {
@@ -20,7 +20,7 @@ export interface RaftMessage {
   readonly startKey?: Bytes;
   readonly endKey?: Bytes;
   /** The sender's disk usage, if it is low on space. */
-  readonly diskUsage?: Exclude<Usage, 'Normal'>;
+  readonly diskUsage?: Exclude<DiskFullness, 'Normal'>;
   /**
    * A non-Raft message about hibernation, membership, a merge or a snapshot. If set, `message` is not passed to Raft.
    * (raft_serverpb: ExtraMessage)

@@ -11,8 +11,8 @@ import {
   adminWords,
   type AdminCommand,
   type PeerChange,
-  type WantedChange,
-  type WantedSplit,
+  type RequestedChange,
+  type SplitOptions,
 } from './admin-command.ts';
 import { confVerCurrent, splitSize, transferReady, type TransferFacts } from './admin-rules.ts';
 import type { DataStats } from './apply.ts';
@@ -208,7 +208,7 @@ export class PeerAdmin {
   // ---- membership --------------------------------------------------------------------------------------------
 
   /** Proposes the membership changes that a user asked for. New peers take their ids from `ids`. */
-  changePeers(wanted: readonly WantedChange[], ids: readonly number[]): string | null {
+  changePeers(wanted: readonly RequestedChange[], ids: readonly number[]): string | null {
     const { region, raw } = this.#peer;
     const { raft } = raw;
     if (raft.pendingConfIndex > raft.log.applied)
@@ -277,7 +277,7 @@ export class PeerAdmin {
   }
 
   /** Starts a split on request, either at the given keys or in the middle of the data. */
-  wantSplit({ policy, keys }: WantedSplit): string | null {
+  wantSplit({ policy, keys }: SplitOptions): string | null {
     if (policy === 'usekey') return this.#askSplit(keys, 'command');
     const maxSize = this.#settings['coprocessor.region-max-size'];
     const half = halfKey(this.#engines.kv, this.#peer.region, maxSize);

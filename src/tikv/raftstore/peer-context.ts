@@ -156,7 +156,7 @@ export interface Compacted {
 }
 
 /** A split, merge or membership change that is applied but not durable yet. It stays hidden until it is on disk. */
-export interface Changing {
+export interface PendingRegionChange {
   readonly entry: Entry;
   readonly exec: SlowExec;
   /** The Region before the change. The peer keeps reporting this description until the change is durable. */

@@ -23,7 +23,7 @@ import { covers, spanning } from './merge.ts';
 import { PeerStorage } from './peer-storage.ts';
 import { PeerAdmin } from './peer-admin.ts';
 import {
-  type Changing,
+  type PendingRegionChange,
   type Compacted,
   type DestroyReason,
   type PeerOptions,
@@ -32,7 +32,7 @@ import {
 import { PeerHeartbeats } from './peer-heartbeats.ts';
 import { PeerMerge } from './peer-merge.ts';
 import { PeerReads } from './peer-reads.ts';
-import { ProposalQueue, type Proposal } from './proposals.ts';
+import { ProposalQueue, type PendingProposal } from './proposals.ts';
 import { ReadProgress } from './read-progress.ts';
 import type { Force } from './recovery.ts';
 import { peerById, peerOn, type Peer, type Region } from './region.ts';
@@ -58,7 +58,7 @@ export abstract class PeerState {
   protected readonly others: Map<PeerId, Peer>;
   /** The snapshot that is being installed, if any. The peer handles no Ready until it is done. */
   protected installation: Installing | null;
-  protected changing: Changing | null;
+  protected changing: PendingRegionChange | null;
   protected compacted: Compacted[];
   /** If this is not null, the store must destroy the peer for this reason. */
   destroyReason: DestroyReason | null = null;
@@ -151,7 +151,7 @@ export abstract class PeerState {
   }
 
   /** Reports that the outcome of these proposals is unknown, because other replicas may have committed them. */
-  protected reportUndetermined(proposals: readonly Proposal[], why: WriteDoubt): void {
+  protected reportUndetermined(proposals: readonly PendingProposal[], why: WriteDoubt): void {
     this.refuse(
       proposals.map(({ tag }) => tag),
       { type: 'UndeterminedResult', why },

@@ -6,7 +6,7 @@ import { ascending } from '../../base/sorted.ts';
 import type { Micros, PeerId, RegionId } from '../ids.ts';
 import { limitSize, type Entry } from '../raft/entry.ts';
 import { StorageError } from '../raft/error.ts';
-import type { ConfState, HardState, Snapshot } from '../raft/message.ts';
+import type { ConfState, HardState, RaftSnapshot } from '../raft/message.ts';
 import type { RaftState, Storage } from '../raft/storage.ts';
 import {
   INITIAL_RAFT_STATE,
@@ -28,7 +28,7 @@ type SnapshotState =
   /** The leader is waiting for the receiver to reserve a slot. `askedAt` is the time of its last request. */
   | { readonly type: 'wanted'; readonly to: PeerId; readonly askedAt: Micros | null }
   | { readonly type: 'generating'; readonly to: PeerId }
-  | { readonly type: 'ready'; readonly confVer: number; readonly snapshot: Snapshot };
+  | { readonly type: 'ready'; readonly confVer: number; readonly snapshot: RaftSnapshot };
 
 type Saved = ReturnType<PeerStorage['save']>;
 
@@ -124,7 +124,7 @@ export class PeerStorage implements Storage {
   /**
    * Returns the finished snapshot if it is still valid. Otherwise it requests a new one and tells Raft to try later.
    */
-  snapshot(requestIndex: number, to: PeerId): Snapshot {
+  snapshot(requestIndex: number, to: PeerId): RaftSnapshot {
     const state = this.#snapshot;
     if (state.type === 'ready') {
       this.#snapshot = { type: 'none' };
@@ -174,7 +174,7 @@ export class PeerStorage implements Storage {
   }
 
   /** Keeps a finished snapshot for Raft. Passing null cancels the request. */
-  snapshotMade(snapshot: Snapshot | null): void {
+  snapshotMade(snapshot: RaftSnapshot | null): void {
     this.#snapshot =
       snapshot === null
         ? { type: 'none' }

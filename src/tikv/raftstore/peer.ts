@@ -11,15 +11,20 @@ import { decodeConfChange } from '../raft/conf-change.ts';
 import { type Entry } from '../raft/entry.ts';
 import { RaftError } from '../raft/error.ts';
 import { becomeFollower } from '../raft/raft.ts';
-import { isOfALeader, type Snapshot, type SoftState } from '../raft/message.ts';
+import { isOfALeader, type RaftSnapshot, type SoftState } from '../raft/message.ts';
 import type { Ready } from '../raft/ready.ts';
 import { holds } from '../rules/decide.ts';
 import { covers } from './merge.ts';
 import type { RaftMessage, RegionError } from './message.ts';
 import { confStateOf } from './peer-storage.ts';
-import { READY_TIMER, SNAPSHOT_TIMER, type Changing, type Unpersisted } from './peer-context.ts';
+import {
+  READY_TIMER,
+  SNAPSHOT_TIMER,
+  type PendingRegionChange,
+  type Unpersisted,
+} from './peer-context.ts';
 import { type ReadMode } from './peer-reads.ts';
-import type { Proposal } from './proposals.ts';
+import type { PendingProposal } from './proposals.ts';
 import { peerOn, changeCountOf } from './region.ts';
 import { persistedBeforeSend } from './rules.ts';
 import { collectData, decodeSnapshotData, encodeSnapshotData } from './snapshot-data.ts';
@@ -231,7 +236,7 @@ export class PeerFsm extends PeerState {
    * Queues the result of a proposal whose entry was applied. If the entry is from the current term, this also renews
    * the lease, because a majority has acknowledged the entry.
    */
-  #completeProposal({ term, at, tag }: Proposal, error: RegionError | null): void {
+  #completeProposal({ term, at, tag }: PendingProposal, error: RegionError | null): void {
     if (term === this.term) this.reads.renewLease(at);
     if (tag === 0) return;
     this.options.results.push(
@@ -421,12 +426,12 @@ export class PeerFsm extends PeerState {
 
   // ---- snapshots ---------------------------------------------------------------------------------------------
 
-  #mayInstall({ data }: Snapshot): boolean {
+  #mayInstall({ data }: RaftSnapshot): boolean {
     if (this.unpersisted.length > 0 || this.changing !== null) return false;
     return this.options.merges.mayReplaceSources(this.region, decodeSnapshotData(data).region);
   }
 
-  #install(ready: Ready, { data }: Snapshot): void {
+  #install(ready: Ready, { data }: RaftSnapshot): void {
     const { region } = decodeSnapshotData(data);
     const at = this.options.merges.replaceSources(this.region, region, (tombstones) =>
       beginInstall(this.place(), ready, tombstones),
@@ -571,7 +576,7 @@ export class PeerFsm extends PeerState {
     this.handleReady();
   }
 
-  #endPeerChange({ entry }: Changing, { changes }: ExecOf<'peers-changed'>): void {
+  #endPeerChange({ entry }: PendingRegionChange, { changes }: ExecOf<'peers-changed'>): void {
     const to = this.options.engines.region(this.regionId);
     this.emit({ type: 'raftstore/region-changed', index: entry.index, to });
     // While the change was being written, Raft may have accepted a newer snapshot. That snapshot's configuration
@@ -587,7 +592,7 @@ export class PeerFsm extends PeerState {
     else if (this.isLeader && changes.some(({ type }) => type !== 'RemoveNode')) this.raw.ping();
   }
 
-  #endMergeStep({ entry: { index }, before: from }: Changing, exec: MergeExec): void {
+  #endMergeStep({ entry: { index }, before: from }: PendingRegionChange, exec: MergeExec): void {
     const { merges } = this.options;
     const to = this.region;
     const { commit } = exec;
@@ -602,7 +607,10 @@ export class PeerFsm extends PeerState {
     this.touch();
   }
 
-  #endSplit({ entry, before }: Changing, { regions, skipped }: ExecOf<'region-split'>): void {
+  #endSplit(
+    { entry, before }: PendingRegionChange,
+    { regions, skipped }: ExecOf<'region-split'>,
+  ): void {
     const parts = { regions, skipped };
     this.emit({ type: 'raftstore/region-split', index: entry.index, from: before, ...parts });
     this.options.splits.push({ parent: this.regionId, ...parts, leads: this.isLeader });

@@ -6,7 +6,7 @@ import { newList, NONE, pushed } from '../../base/lists.ts';
 import type { Micros } from '../ids.ts';
 import { proposalAlive } from './rules.ts';
 
-export interface Proposal {
+export interface PendingProposal {
   readonly index: number;
   readonly term: number;
   /** Identifies the request that is waiting for the result. It is 0 if no request is waiting. */
@@ -16,9 +16,9 @@ export interface Proposal {
 }
 
 export class ProposalQueue {
-  #proposals: Proposal[];
+  #proposals: PendingProposal[];
 
-  constructor(proposals: readonly Proposal[] = []) {
+  constructor(proposals: readonly PendingProposal[] = []) {
     this.#proposals = newList(proposals);
   }
 
@@ -32,20 +32,20 @@ export class ProposalQueue {
   }
 
   /** Removes and returns all proposals when the peer is destroyed. */
-  clear(): Proposal[] {
+  clear(): PendingProposal[] {
     const all = this.#proposals;
     this.#proposals = [];
     return all;
   }
 
   /** Removes and returns the proposals up to `index`, whose entries a snapshot has replaced. */
-  takeUpTo(index: number): readonly Proposal[] {
+  takeUpTo(index: number): readonly PendingProposal[] {
     const overtaken = this.#proposals.filter((proposal) => proposal.index <= index);
     this.#proposals = this.#proposals.filter((proposal) => proposal.index > index);
     return overtaken;
   }
 
-  push(proposal: Proposal): void {
+  push(proposal: PendingProposal): void {
     this.#proposals.push(proposal);
   }
 
@@ -53,10 +53,10 @@ export class ProposalQueue {
    * Removes and returns the proposal that matches a committed entry, along with those that can no longer be committed.
    */
   take(entry: { readonly index: number; readonly term: number }): {
-    readonly own: Proposal | null;
-    readonly stale: readonly Proposal[];
+    readonly own: PendingProposal | null;
+    readonly stale: readonly PendingProposal[];
   } {
-    let stale: readonly Proposal[] = NONE;
+    let stale: readonly PendingProposal[] = NONE;
     for (let first = this.#proposals[0]; first !== undefined; first = this.#proposals[0]) {
       if (first.index === entry.index && first.term === entry.term) {
         this.#proposals.shift();
@@ -71,7 +71,7 @@ export class ProposalQueue {
     return { own: null, stale };
   }
 
-  save(): Proposal[] {
+  save(): PendingProposal[] {
     return [...this.#proposals];
   }
 }

@@ -9,7 +9,7 @@ import type { DiskFullOpt, DiskUsage } from './disk-usage.ts';
 import type { RegionError, RequestContext } from './message.ts';
 import type { PeerFsm } from './peer.ts';
 
-export type Proposed =
+export type ProposeResult =
   /**
    * `place` is the entry's position in the log. It is null if a pending split or merge is about to change the epoch.
    * The write is then not proposed, and is rejected once that command is applied.
@@ -18,21 +18,21 @@ export type Proposed =
   | { readonly ok: false; readonly error: RegionError };
 
 /** A write to propose. Its result will carry the same `tag`. */
-export interface AskedWrite {
+export interface WriteToPropose {
   readonly context: RequestContext;
   readonly ops: WriteBatch;
   readonly tag: number;
   readonly diskFullOpt: DiskFullOpt;
 }
 
-const refuse = (error: RegionError): Proposed => ({ ok: false, error });
+const refuse = (error: RegionError): ProposeResult => ({ ok: false, error });
 
 /** Encodes an admitted write together with the client's epoch, and appends it to the leader's log. */
 export function proposeWrite(
   peer: PeerFsm,
-  { context, ops, tag, diskFullOpt }: AskedWrite,
+  { context, ops, tag, diskFullOpt }: WriteToPropose,
   { disk, settings }: { readonly disk: DiskUsage; readonly settings: Settings },
-): Proposed {
+): ProposeResult {
   const full = disk.refuses(peer, diskFullOpt);
   if (full !== null) return refuse(full);
   const data = encodeCommand({ epoch: context.regionEpoch, ops });

@@ -2,7 +2,7 @@
 // followed by a flag byte. A delete writes a tombstone. Loom leaves out the keyspace id, the timestamp and TTL. (TiKV:
 // components/api_version/src/api_v2.rs)
 
-import { remembering } from '../../base/remember.ts';
+import { memoizeByText } from '../../base/memoize.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { KvOp } from '../kv/engine.ts';
 import { decodeBytes, encodeBytes } from '../kv/memcomparable.ts';
@@ -12,7 +12,7 @@ const PLAIN = '\0';
 const DELETED = '\x02';
 
 /** The engine key, without the `z` under which TiKV keeps data. */
-export const encodeRawKey = remembering((key: Bytes): Bytes => encodeBytes(PREFIX + key));
+export const encodeRawKey = memoizeByText((key: Bytes): Bytes => encodeBytes(PREFIX + key));
 
 /** Returns the user's key, or null if the engine key is not a raw one. */
 export function decodeRawKey(encoded: Bytes): Bytes | null {

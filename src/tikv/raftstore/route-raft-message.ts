@@ -3,7 +3,7 @@
 // (TiKV: raftstore/src/store/fsm/store.rs check_msg, maybe_create_peer; fsm/peer.rs check_msg, handle_gc_peer_msg)
 
 import type { PeerId, RegionId, StoreId } from '../ids.ts';
-import { newMessage, type Snapshot } from '../raft/message.ts';
+import { newMessage, type RaftSnapshot } from '../raft/message.ts';
 import { decide, isOn } from '../rules/decide.ts';
 import type { Verdict } from '../rules/rule.ts';
 import { RAFT_INIT_LOG_INDEX, RAFT_INIT_LOG_TERM, unknownRegion } from './bootstrap.ts';
@@ -173,7 +173,7 @@ function answerTo({ regionId, fromPeer, toPeer }: RaftMessage, region: Region): 
  * check_snapshot)
  */
 export function snapshotFacts(
-  snapshot: Snapshot,
+  snapshot: RaftSnapshot,
   peer: { readonly regionId: RegionId; readonly peerId: PeerId; readonly region: Region },
   regions: readonly Region[],
   sourcesUnder: (snapshot: Region) => readonly { readonly regionId: RegionId }[] = () => [],

@@ -19,9 +19,9 @@ import type { RaftMessage, SnapshotAnswer, SnapshotChunk, SnapshotMessage } from
 import type { PeerSink } from './peer-context.ts';
 
 const SEND_TIMER = 'send-snapshot-chunk';
-const PATIENCE_TIMER = 'snapshot-patience';
+const TIMEOUT_TIMER = 'snapshot-patience';
 /** A stream that is idle for this long counts as broken. (TiKV: server.grpc-keepalive-time, 10 s, and -timeout, 3 s) */
-const PATIENCE: Micros = 3_000_000;
+const STREAM_TIMEOUT: Micros = 3_000_000;
 /** The maximum number of streams in one incarnation of a store. */
 const STREAMS_MAX = 1_000_000;
 
@@ -149,7 +149,7 @@ export class SnapshotStreams {
     });
     sending.next += 1;
     if (sending.next <= of) return;
-    sending.deadline = sink.now + PATIENCE;
+    sending.deadline = sink.now + STREAM_TIMEOUT;
     this.#wait();
   }
 
@@ -250,7 +250,7 @@ export class SnapshotStreams {
     }
     const turns = settings['server.concurrent-send-snap-limit'];
     const patience =
-      PATIENCE + turns * this.#timeOf(Math.min(settings['server.snap-chunk-len'], bytes));
+      STREAM_TIMEOUT + turns * this.#timeOf(Math.min(settings['server.snap-chunk-len'], bytes));
     const receiving = { from, stream, head, of, patience, next: 0, data: '', deadline: 0 };
     this.#receiving.push(receiving);
     return this.#takeChunk(receiving, message);
@@ -303,7 +303,7 @@ export class SnapshotStreams {
   /** Handles a stream's timer. Returns false for any other timer. */
   onTimer(name: string): boolean {
     if (name === SEND_TIMER) this.#onSendTimer();
-    else if (name === PATIENCE_TIMER) this.#onPatience();
+    else if (name === TIMEOUT_TIMER) this.#onPatience();
     else return false;
     return true;
   }
@@ -312,7 +312,7 @@ export class SnapshotStreams {
     const deadlines = [...this.#sending, ...this.#receiving].flatMap(
       ({ deadline }) => deadline ?? [],
     );
-    this.#place.sink.timer(PATIENCE_TIMER, deadlines.length === 0 ? null : Math.min(...deadlines));
+    this.#place.sink.timer(TIMEOUT_TIMER, deadlines.length === 0 ? null : Math.min(...deadlines));
   }
 
   #onPatience(): void {

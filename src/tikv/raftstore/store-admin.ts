@@ -3,7 +3,7 @@
 // schedule_heartbeat_receiver)
 
 import type { PeerId, RegionId, StoreId } from '../ids.ts';
-import type { AdminRequest, PeerChange, WantedSplit } from './admin-command.ts';
+import type { AdminRequest, PeerChange, SplitOptions } from './admin-command.ts';
 import { newPeers } from './change-peer.ts';
 import type { PeerFsm } from './peer.ts';
 import type { PeerSink, SplitAsk } from './peer-context.ts';
@@ -21,7 +21,7 @@ export interface OrderedAdmin {
     /** Transfers the leadership to whichever of these stores has replicated the most entries. */
     | { readonly type: 'transfer-leader'; readonly to: readonly StoreId[] }
     | { readonly type: 'merge'; readonly target: Region }
-    | ({ readonly type: 'split' } & WantedSplit);
+    | ({ readonly type: 'split' } & SplitOptions);
 }
 
 export class StoreAdmin {

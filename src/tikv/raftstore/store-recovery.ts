@@ -58,7 +58,7 @@ export interface RecoveringStore {
 }
 
 /** A peer that is waiting to be started until `write`, which saves its state to the kv engine, is durable. */
-interface Coming {
+interface PendingPeer {
   readonly event: Extract<RecoveryEvent, { described: Region }>;
   readonly write: number;
 }
@@ -71,7 +71,7 @@ export interface SavedRecovery {
   activeAt: Micros | null;
   /** The index that each replica must apply before the store reports, or null until the plan has been carried out. */
   targets: (readonly [RegionId, number])[] | null;
-  coming: Coming[];
+  coming: PendingPeer[];
   /** The Regions whose local replica is a forced leader or is trying to become one. */
   forced: RegionId[];
   /** The failed stores, whose messages are dropped. This list may not be on disk yet. */

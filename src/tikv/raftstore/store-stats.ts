@@ -1,10 +1,10 @@
 // Computes the statistics that a store reports to PD. (TiKV: pdpb.StoreStats, worker/pd.rs handle_store_heartbeat)
 
-import type { Usage } from './message.ts';
+import type { DiskFullness } from './message.ts';
 import type { PeerFsm } from './peer.ts';
 
 /** The maximum percentage of free space at each usage level. TiKV calls a disk almost full at its reserve of 5%. */
-const FREE_PERCENT: Readonly<Record<Usage, number>> = {
+const FREE_PERCENT: Readonly<Record<DiskFullness, number>> = {
   Normal: 100,
   AlmostFull: 5,
   AlreadyFull: 0,
@@ -13,7 +13,7 @@ const FREE_PERCENT: Readonly<Record<Usage, number>> = {
 interface Disk {
   /** With 0, the capacity is the size of the disk, which is unknown until it fills up. */
   readonly capacity: number;
-  readonly usage: Usage;
+  readonly usage: DiskFullness;
 }
 
 export function statsOf(all: Iterable<PeerFsm>, { capacity, usage }: Disk, arriving: number) {

@@ -41,7 +41,7 @@ import {
 } from './peer-context.ts';
 import { raftConfigOf } from './raft-config.ts';
 import { recoverSnapshot } from './peer-storage.ts';
-import { proposeWrite, type Proposed } from './propose-write.ts';
+import { proposeWrite, type ProposeResult } from './propose-write.ts';
 import { regionsOverlap, sameEpoch, type Bounds, type Region } from './region.ts';
 import { SnapshotStreams } from './snapshot-streams.ts';
 import { clearStaleData } from './stale-data.ts';
@@ -174,7 +174,7 @@ export class Store {
     context: RequestContext,
     ops: WriteBatch,
     how: { readonly tag: number; readonly diskFullOpt: DiskFullOpt },
-  ): Proposed {
+  ): ProposeResult {
     const admission = this.admit(context);
     if (!admission.ok) return admission;
     const { tag, diskFullOpt } = how;

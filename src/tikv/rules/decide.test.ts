@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { decide, isOn } from './decide.ts';
 import type { Rule } from './rule.ts';
-import { hearingAnswers, writtenEntry, type RuleAnswer } from './written-rules.ts';
+import { collectAnswers, writtenEntry, type RuleAnswer } from './written-rules.ts';
 
 const positive = (layer: string): Rule<{ n: number }> => ({
   id: `${layer}/positive`,
@@ -46,6 +46,6 @@ test.each([
   const rule = positive(layer);
   const answers: RuleAnswer[] = [];
   const broken = [rule.id, writtenEntry(rule.id, '[5, 6].includes(n)')];
-  expect(hearingAnswers(answers, () => decide(rule, { n: 0 }, broken)).holds).toBe(holds);
+  expect(collectAnswers(answers, () => decide(rule, { n: 0 }, broken)).holds).toBe(holds);
   expect(answers.map(({ tikvSays }) => tikvSays)).toEqual(tikvSaid);
 });

@@ -5,7 +5,7 @@ import { must } from '../../base/assert.ts';
 import {
   filledIn,
   parseCheckedRule,
-  ruleSays,
+  evaluateRule,
   type Facts,
   type FlatRule,
 } from '../../base/flat-rule.ts';
@@ -59,23 +59,23 @@ export function writtenIn(broken: Broken): WrittenRules | null {
  * Collects the results of the user's expressions during one synchronous step of one node, for the journal. It is a
  * module variable because rules are evaluated in pure functions, which cannot emit events.
  */
-let heard: RuleAnswer[] | null = null;
+let collected: RuleAnswer[] | null = null;
 
 /** Runs `work`, and appends each evaluation of a user's expression to `answers`. They are kept if `work` throws. */
-export function hearingAnswers<T>(answers: RuleAnswer[], work: () => T): T {
-  heard = answers;
+export function collectAnswers<T>(answers: RuleAnswer[], work: () => T): T {
+  collected = answers;
   try {
     return work();
   } finally {
-    heard = null;
+    collected = null;
   }
 }
 
 /** Evaluates the user's expression for `rule`, which must exist, and records the result for the journal. */
 export function ask(written: WrittenRules, rule: string, facts: Facts, tikvSays: boolean): boolean {
   const flat = must(written.get(rule), `the written rule ${rule}`);
-  const said = ruleSays(flat, facts);
-  heard?.push({ rule, text: flat.text, facts, said, tikvSays });
+  const said = evaluateRule(flat, facts);
+  collected?.push({ rule, text: flat.text, facts, said, tikvSays });
   return said;
 }
 

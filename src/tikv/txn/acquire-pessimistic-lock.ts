@@ -8,9 +8,12 @@ import type { TxnError } from './error.ts';
 import { lockKey } from './lock-key.ts';
 import type { AcquirePessimisticLockRequest } from './request.ts';
 import type { PessimisticLockResult, TxnResponse } from './response.ts';
-import type { Done, Work } from './work.ts';
+import type { CommandOutput, Work } from './work.ts';
 
-export function acquirePessimisticLock(work: Work, request: AcquirePessimisticLockRequest): Done {
+export function acquirePessimisticLock(
+  work: Work,
+  request: AcquirePessimisticLockRequest,
+): CommandOutput {
   const results: PessimisticLockResult[] = [];
   if (request.wakeUpMode === 'ForceLock' && request.keys.length > 1) {
     return reject(work, request, { kind: 'Other', reason: 'force-lock takes one key at a time' });
@@ -42,7 +45,11 @@ export function acquirePessimisticLock(work: Work, request: AcquirePessimisticLo
   };
 }
 
-function reject(work: Work, request: AcquirePessimisticLockRequest, error: TxnError): Done {
+function reject(
+  work: Work,
+  request: AcquirePessimisticLockRequest,
+  error: TxnError,
+): CommandOutput {
   work.txn.clear();
   return {
     response: waitOrRefuse(request, error),

@@ -10,11 +10,14 @@ import { plainTs } from '../mvcc/timestamp.ts';
 import type { Ts } from '../mvcc/timestamp.ts';
 import type { CheckSecondaryLocksRequest } from './request.ts';
 import { makeRollback, needsRollbackRecord, overlappedWriteOf } from './rollback-lock.ts';
-import type { Done, Work } from './work.ts';
+import type { CommandOutput, Work } from './work.ts';
 
 type Status = 'Locked' | 'Committed' | 'RolledBack';
 
-export function checkSecondaryLocks(work: Work, request: CheckSecondaryLocksRequest): Done {
+export function checkSecondaryLocks(
+  work: Work,
+  request: CheckSecondaryLocksRequest,
+): CommandOutput {
   // Raising max_ts keeps a later commit from using this timestamp and overwriting the rollback record.
   work.raiseMaxTs(request.startTs);
   const locks: LockInfo[] = [];

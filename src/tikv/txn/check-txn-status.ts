@@ -13,7 +13,7 @@ import type { CheckTxnStatusRequest } from './request.ts';
 import type { TxnResponse, TxnStatus, TxnStatusAction } from './response.ts';
 import { missingLock, outcomeOf, rollbackLock } from './rollback-lock.ts';
 import { lockExpired, pushMinCommitTs } from './rules.ts';
-import type { Done, Work } from './work.ts';
+import type { CommandOutput, Work } from './work.ts';
 
 interface Found {
   readonly status: TxnStatus;
@@ -22,7 +22,7 @@ interface Found {
   readonly minCommitTsPushed?: boolean;
 }
 
-export function checkTxnStatus(work: Work, request: CheckTxnStatusRequest): Done {
+export function checkTxnStatus(work: Work, request: CheckTxnStatusRequest): CommandOutput {
   const callerStartTs = tsOf(request.callerStartTs);
   const currentTs = tsOf(request.currentTs);
   for (const ts of [request.lockTs, callerStartTs, currentTs]) work.raiseMaxTs(ts);

@@ -17,7 +17,7 @@ import { isReadOnly, keysOf } from './request.ts';
 const LONG = 'v'.repeat(256);
 const async = (secondaries: string[] = []) => ({ useAsyncCommit: true, secondaries });
 
-describe('the fate of a transaction', () => {
+describe('the outcome of a transaction', () => {
   const at = (ms: number) => composeTs(ms, 0);
 
   test('a reader pushes min_commit_ts and passes; the commit has to be later', () => {

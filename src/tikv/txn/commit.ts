@@ -7,9 +7,9 @@ import { commitKey } from './commit-key.ts';
 import { plainOf } from './error.ts';
 import type { TxnError } from './error.ts';
 import type { CommitRequest } from './request.ts';
-import type { Done, Work } from './work.ts';
+import type { CommandOutput, Work } from './work.ts';
 
-export function commit(work: Work, request: CommitRequest): Done {
+export function commit(work: Work, request: CommitRequest): CommandOutput {
   const { startTs, commitTs, keys } = request;
   if (commitTs <= startTs)
     return reject(work, request, { kind: 'InvalidTxnTso', startTs, commitTs });
@@ -31,7 +31,7 @@ export function commit(work: Work, request: CommitRequest): Done {
   };
 }
 
-function reject(work: Work, request: CommitRequest, error: TxnError): Done {
+function reject(work: Work, request: CommitRequest, error: TxnError): CommandOutput {
   work.txn.clear();
   return {
     response: { type: 'refused', request: 'commit', errors: [error] },

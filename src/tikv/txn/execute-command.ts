@@ -22,7 +22,7 @@ import { cleanup, rollback } from './rollback.ts';
 import { scan, scanLock } from './scan.ts';
 import { txnHeartBeat } from './txn-heart-beat.ts';
 import { Work } from './work.ts';
-import type { CommandResult, Done, TxnContext } from './work.ts';
+import type { CommandResult, CommandOutput, TxnContext } from './work.ts';
 
 export function executeCommand(
   snapshot: KvSnapshot,
@@ -30,7 +30,7 @@ export function executeCommand(
   context: TxnContext,
 ): CommandResult {
   const work = new Work(snapshot, context, startTsOf(request));
-  let done: Done & { readonly batch?: CommandResult['batch'] };
+  let done: CommandOutput & { readonly batch?: CommandResult['batch'] };
   try {
     done = dispatch(work, request);
   } catch (error) {
@@ -62,7 +62,7 @@ function startTsOf(request: TxnRequest): Ts {
   return 'startTs' in request ? request.startTs : 0;
 }
 
-function dispatch(work: Work, request: TxnRequest): Done {
+function dispatch(work: Work, request: TxnRequest): CommandOutput {
   assert(request.type !== 'unsafe-destroy-range', 'the GC worker destroys ranges');
   assert(request.type !== 'get-store-safe-ts', 'the store answers for its replicas');
   switch (request.type) {
@@ -109,7 +109,7 @@ function damaged(
   work: Work,
   request: TxnRequest,
   { family, key, offset, what }: DamagedRecord,
-): Done {
+): CommandOutput {
   work.txn.clear();
   const error = { kind: 'BadFormat', family, key, offset, what } as const;
   return { response: { type: 'refused', request: request.type, errors: [error] }, events: [] };

@@ -11,14 +11,14 @@ import type { Ts } from '../mvcc/timestamp.ts';
 import { clip } from './locks-in-range.ts';
 import type { GcRequest } from './request.ts';
 import { gcRemovesVersion } from './rules.ts';
-import type { Done, Work } from './work.ts';
+import type { CommandOutput, Work } from './work.ts';
 
 /** A command stops when its batch reaches this many bytes. TiKV calls the limit MAX_TXN_WRITE_SIZE. */
 const SIZE_MAX = 32 * 1024;
 /** A command examines at most this many keys, and leaves the rest to a follow-up command. */
 const KEYS_MAX = 512;
 
-export function gc(work: Work, request: GcRequest): Done {
+export function gc(work: Work, request: GcRequest): CommandOutput {
   const { safePoint } = request;
   const total = { found: 0, deleted: 0 };
   let looked = 0;

@@ -13,9 +13,9 @@ import { plainOf } from './error.ts';
 import type { TxnError } from './error.ts';
 import type { BatchGetRequest, GetRequest, ScanRequest } from './request.ts';
 import type { KvPair } from './response.ts';
-import type { Done, Work } from './work.ts';
+import type { CommandOutput, Work } from './work.ts';
 
-export function get(work: Work, request: GetRequest): Done {
+export function get(work: Work, request: GetRequest): CommandOutput {
   const options = readOptions(work, request);
   work.raiseMaxTs(options.ts);
   const { key } = request;
@@ -32,7 +32,7 @@ export function get(work: Work, request: GetRequest): Done {
   return { response: { type: 'refused', request: 'get', errors: [locked] }, events };
 }
 
-export function batchGet(work: Work, request: BatchGetRequest): Done {
+export function batchGet(work: Work, request: BatchGetRequest): CommandOutput {
   const options = readOptions(work, request);
   work.raiseMaxTs(options.ts);
   const error = memoryLockRefusal(work, request.keys, options);
@@ -79,7 +79,7 @@ export function rejectRead(
   work: Work,
   request: GetRequest | BatchGetRequest | ScanRequest,
   { keys, error }: { readonly keys: readonly Bytes[]; readonly error: TxnError },
-): Done {
+): CommandOutput {
   return {
     response: { type: 'refused', request: request.type, errors: [error] },
     events: [

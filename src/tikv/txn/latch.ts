@@ -5,7 +5,7 @@
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 
-export interface Latches {
+export interface SlotLatches {
   readonly size: number;
   /** Each slot has a queue of command ids. The first command in the queue holds the slot. */
   readonly lines: Record<number, number[]>;
@@ -17,7 +17,7 @@ export interface Latch {
   owned: number;
 }
 
-export function newLatches(size: number): Latches {
+export function newLatches(size: number): SlotLatches {
   return { size, lines: {} };
 }
 
@@ -30,13 +30,13 @@ export function keyHash(key: Bytes): number {
   return hash >>> 0;
 }
 
-export function newLatch(latches: Latches, keys: readonly Bytes[]): Latch {
+export function newLatch(latches: SlotLatches, keys: readonly Bytes[]): Latch {
   const slots = new Set(keys.map((key) => keyHash(key) % latches.size));
   return { slots: [...slots].toSorted((a, b) => a - b), owned: 0 };
 }
 
 /** Takes free slots in order, and queues at the first busy one. Returns true once the command holds all its slots. */
-export function acquire(latches: Latches, latch: Latch, id: number): boolean {
+export function acquire(latches: SlotLatches, latch: Latch, id: number): boolean {
   while (latch.owned < latch.slots.length) {
     const line = lineOf(latches, latch.slots[latch.owned] as number);
     if (!line.includes(id)) line.push(id);
@@ -47,13 +47,13 @@ export function acquire(latches: Latches, latch: Latch, id: number): boolean {
 }
 
 /** Returns the command that holds the slot that `latch` is waiting for, or null if it is not waiting. */
-export function holderAhead(latches: Latches, latch: Latch): number | null {
+export function holderAhead(latches: SlotLatches, latch: Latch): number | null {
   const slot = latch.slots[latch.owned];
   return slot === undefined ? null : (lineOf(latches, slot)[0] ?? null);
 }
 
 /** Releases all slots. Returns the commands that are now first in line, each once. */
-export function release(latches: Latches, latch: Latch, id: number): number[] {
+export function release(latches: SlotLatches, latch: Latch, id: number): number[] {
   const woken = new Set<number>();
   for (const slot of latch.slots.slice(0, latch.owned)) {
     const line = lineOf(latches, slot);
@@ -65,6 +65,6 @@ export function release(latches: Latches, latch: Latch, id: number): number[] {
   return [...woken];
 }
 
-function lineOf(latches: Latches, slot: number): number[] {
+function lineOf(latches: SlotLatches, slot: number): number[] {
   return (latches.lines[slot] ??= []);
 }

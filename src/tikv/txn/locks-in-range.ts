@@ -3,12 +3,12 @@
 
 import { decodeKey, encodeKey, TXN_RANGE } from '../mvcc/key.ts';
 import { decodeLock } from '../mvcc/lock.ts';
-import type { KeyRange } from '../mvcc/scanner.ts';
+import type { EncodedRange } from '../mvcc/scanner.ts';
 import type { KeyLock } from '../mvcc/txn.ts';
 import type { Work } from './work.ts';
 
 /** `range` is in engine keys. A lock in memory hides one on disk. */
-export function* locksInRange(work: Work, range: KeyRange): Generator<KeyLock> {
+export function* locksInRange(work: Work, range: EncodedRange): Generator<KeyLock> {
   const memory = [...work.context.pessimisticLocks]
     .map(([key, lock]) => ({ encoded: encodeKey(key), key, lock }))
     .filter(({ encoded }) => encoded >= range.from && (range.to === null || encoded < range.to))
@@ -26,7 +26,7 @@ export function* locksInRange(work: Work, range: KeyRange): Generator<KeyLock> {
 
 /** Clips the Region's transactional keys to the range from `startKey` to `endKey`. A null `endKey` means the Region's end. */
 export function clip(
-  range: KeyRange,
+  range: EncodedRange,
   startKey: string,
   endKey: string | null,
 ): { readonly from: string; readonly to: string } {

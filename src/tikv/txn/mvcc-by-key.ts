@@ -7,14 +7,14 @@ import { decodeWrite } from '../mvcc/write.ts';
 import { clip } from './locks-in-range.ts';
 import type { MvccGetByKeyRequest, MvccGetByStartTsRequest } from './request.ts';
 import type { MvccInfo } from './response.ts';
-import type { Done, Work } from './work.ts';
+import type { CommandOutput, Work } from './work.ts';
 
-export function mvccGetByKey(work: Work, request: MvccGetByKeyRequest): Done {
+export function mvccGetByKey(work: Work, request: MvccGetByKeyRequest): CommandOutput {
   return { response: { type: 'mvcc-get-by-key', ...infoOf(work, request.key) }, events: [] };
 }
 
 /** Finds the Region's first key with a write record of this transaction. A key that is only locked is not found. */
-export function mvccGetByStartTs(work: Work, request: MvccGetByStartTsRequest): Done {
+export function mvccGetByStartTs(work: Work, request: MvccGetByStartTsRequest): CommandOutput {
   const range = clip(work.context.range, '', null);
   for (const [at, record] of work.reader.snapshot.range('write', range.from, range.to)) {
     if (decodeWrite(record, at).startTs !== request.startTs) continue;

@@ -4,9 +4,12 @@
 import type { Bytes } from '../../base/bytes.ts';
 import { plainTs } from '../mvcc/timestamp.ts';
 import type { PessimisticRollbackRequest } from './request.ts';
-import type { Done, Work } from './work.ts';
+import type { CommandOutput, Work } from './work.ts';
 
-export function pessimisticRollback(work: Work, request: PessimisticRollbackRequest): Done {
+export function pessimisticRollback(
+  work: Work,
+  request: PessimisticRollbackRequest,
+): CommandOutput {
   const unlocked: Bytes[] = [];
   for (const key of request.keys) {
     const lock = work.reader.loadLock(key);

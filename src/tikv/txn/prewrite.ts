@@ -13,7 +13,7 @@ import type { TxnError } from './error.ts';
 import { prewriteKey } from './prewrite-key.ts';
 import type { PrewriteRequest } from './request.ts';
 import { maxTsSynced, type CommitKind } from './rules.ts';
-import type { Done, Work } from './work.ts';
+import type { CommandOutput, Work } from './work.ts';
 
 interface Progress {
   commitKind: CommitKind;
@@ -27,7 +27,7 @@ interface Progress {
  * Prewrites the keys in order. If other transactions have locked several of them, the response lists all those locks,
  * so that the client can resolve them in one round.
  */
-export function prewrite(work: Work, request: PrewriteRequest): Done {
+export function prewrite(work: Work, request: PrewriteRequest): CommandOutput {
   const { tryOnePc, useAsyncCommit } = request;
   const commitKind = tryOnePc ? 'one-phase' : useAsyncCommit ? 'async' : 'two-phase';
   const { isMaxTsSynced } = work.context;
@@ -124,7 +124,7 @@ function fallBack(work: Work, progress: Progress): void {
   progress.minCommitTs = 0;
 }
 
-function accept(work: Work, request: PrewriteRequest, progress: Progress): Done {
+function accept(work: Work, request: PrewriteRequest, progress: Progress): CommandOutput {
   const minCommitTs = progress.secondaries === null ? 0 : progress.minCommitTs;
   const onePcCommitTs = progress.commitKind === 'one-phase' ? progress.minCommitTs : 0;
   // A one-phase commit writes commit records directly, in place of its locks.
@@ -149,7 +149,7 @@ function accept(work: Work, request: PrewriteRequest, progress: Progress): Done 
   };
 }
 
-function reject(work: Work, request: PrewriteRequest, errors: readonly TxnError[]): Done {
+function reject(work: Work, request: PrewriteRequest, errors: readonly TxnError[]): CommandOutput {
   work.txn.clear();
   return {
     response: { type: 'refused', request: 'prewrite', errors },

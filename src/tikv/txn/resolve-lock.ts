@@ -12,19 +12,19 @@ import type { Refusable, TxnError } from './error.ts';
 import { locksInRange } from './locks-in-range.ts';
 import type { FoundLock, ResolveLockLiteRequest, ResolveLockRequest } from './request.ts';
 import { cleanupKey } from './rollback-lock.ts';
-import type { Done, Work } from './work.ts';
+import type { CommandOutput, Work } from './work.ts';
 
 /** A command resolves at most this many locks, and leaves the rest to a follow-up command. */
 const BATCH_SIZE = 256;
 
 /** Alternates between finding a batch of locks and resolving it, for one transaction at a time. */
-export function resolveLock(work: Work, request: ResolveLockRequest): Done {
+export function resolveLock(work: Work, request: ResolveLockRequest): CommandOutput {
   return request.keys === null
     ? lookForLocks(work, request)
     : resolveFound(work, request, request.keys);
 }
 
-function lookForLocks(work: Work, request: ResolveLockRequest): Done {
+function lookForLocks(work: Work, request: ResolveLockRequest): CommandOutput {
   const { range } = work.context;
   const from = request.scanKey === null ? range.from : encodeKey(request.scanKey);
   const keys: FoundLock[] = [];
@@ -41,7 +41,11 @@ function lookForLocks(work: Work, request: ResolveLockRequest): Done {
   return { response: { type: request.type }, events: [], ...(next !== null && { next }) };
 }
 
-function resolveFound(work: Work, request: ResolveLockRequest, locks: readonly FoundLock[]): Done {
+function resolveFound(
+  work: Work,
+  request: ResolveLockRequest,
+  locks: readonly FoundLock[],
+): CommandOutput {
   const commitTs = request.txns[0]?.commitTs ?? 0;
   const keys = locks.map(({ key }) => key);
   const done = resolveKeys(work, locks, commitTs);
@@ -55,7 +59,7 @@ function nextTxn(request: ResolveLockRequest): ResolveLockRequest | null {
   return txns.length === 0 ? null : { type: 'resolve-lock', txns, scanKey: null, keys: null };
 }
 
-export function resolveLockLite(work: Work, request: ResolveLockLiteRequest): Done {
+export function resolveLockLite(work: Work, request: ResolveLockLiteRequest): CommandOutput {
   const { keys, commitTs } = request;
   const locks = keys.map((key) => ({ key, isPessimistic: false }));
   const done = resolveKeys(work, locks, commitTs);
@@ -83,7 +87,7 @@ function accept(
   work: Work,
   type: 'resolve-lock' | 'resolve-lock-lite',
   { keys, commitTs }: { readonly keys: readonly Bytes[]; readonly commitTs: Ts },
-): Done {
+): CommandOutput {
   return {
     response: { type },
     events: [
@@ -102,7 +106,7 @@ function reject(
   work: Work,
   request: ResolveLockRequest | ResolveLockLiteRequest,
   { keys, error }: { readonly keys: readonly Bytes[]; readonly error: TxnError },
-): Done {
+): CommandOutput {
   work.txn.clear();
   return {
     response: { type: 'refused', request: request.type, errors: [error] },

@@ -8,9 +8,9 @@ import { plainOf } from './error.ts';
 import type { TxnError } from './error.ts';
 import type { CleanupRequest, RollbackRequest } from './request.ts';
 import { cleanupKey } from './rollback-lock.ts';
-import type { Done, Work } from './work.ts';
+import type { CommandOutput, Work } from './work.ts';
 
-export function rollback(work: Work, request: RollbackRequest): Done {
+export function rollback(work: Work, request: RollbackRequest): CommandOutput {
   for (const key of request.keys) {
     const done = cleanupKey(work, key, { currentTs: 0, protect: false });
     if (!done.ok) return reject(work, request.type, { keys: request.keys, error: done.error });
@@ -18,7 +18,7 @@ export function rollback(work: Work, request: RollbackRequest): Done {
   return accept(work, request.type, request.keys);
 }
 
-export function cleanup(work: Work, request: CleanupRequest): Done {
+export function cleanup(work: Work, request: CleanupRequest): CommandOutput {
   const { key, currentTs } = request;
   // A commit may never overwrite the protected rollback that is written here.
   work.raiseMaxTs(request.startTs);
@@ -27,7 +27,7 @@ export function cleanup(work: Work, request: CleanupRequest): Done {
   return accept(work, request.type, [key]);
 }
 
-function accept(work: Work, type: 'rollback' | 'cleanup', keys: readonly Bytes[]): Done {
+function accept(work: Work, type: 'rollback' | 'cleanup', keys: readonly Bytes[]): CommandOutput {
   const startTs = plainTs(work.txn.startTs);
   return {
     response: { type },
@@ -39,7 +39,7 @@ function reject(
   work: Work,
   request: 'rollback' | 'cleanup',
   { keys, error }: { readonly keys: readonly Bytes[]; readonly error: TxnError },
-): Done {
+): CommandOutput {
   work.txn.clear();
   return {
     response: { type: 'refused', request, errors: [error] },

@@ -13,9 +13,9 @@ import { eventOfRead, memoryLockRefusal, pairOf, readOptions, rejectRead } from 
 import { clip, locksInRange } from './locks-in-range.ts';
 import type { ScanLockRequest, ScanRequest } from './request.ts';
 import type { KvPair } from './response.ts';
-import type { Done, Work } from './work.ts';
+import type { CommandOutput, Work } from './work.ts';
 
-export function scan(work: Work, request: ScanRequest): Done {
+export function scan(work: Work, request: ScanRequest): CommandOutput {
   const options = readOptions(work, request);
   work.raiseMaxTs(options.ts);
   const { reverse } = request;
@@ -44,7 +44,7 @@ export function scan(work: Work, request: ScanRequest): Done {
   return { response: { type: 'scan', pairs }, events };
 }
 
-export function scanLock(work: Work, request: ScanLockRequest): Done {
+export function scanLock(work: Work, request: ScanLockRequest): CommandOutput {
   const maxTs = tsOf(request.maxTs);
   work.raiseMaxTs(maxTs);
   const range = clip(work.context.range, request.startKey, request.endKey);

@@ -18,7 +18,7 @@ import { plainOf } from './error.ts';
 import type { TxnEvent } from './event.ts';
 import { executeCommand } from './execute-command.ts';
 import { acquire, holderAhead, newLatch, newLatches, release } from './latch.ts';
-import type { Latch, Latches } from './latch.ts';
+import type { Latch, SlotLatches } from './latch.ts';
 import {
   enqueue,
   newLockWaitQueues,
@@ -75,7 +75,7 @@ interface Writing {
 export interface Scheduler {
   readonly config: SchedulerConfig;
   nextId: number;
-  readonly latches: Latches;
+  readonly latches: SlotLatches;
   readonly tasks: Task[];
   readonly waits: LockWaitQueues;
 }

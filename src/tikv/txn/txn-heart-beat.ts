@@ -4,9 +4,9 @@
 import { plainTs } from '../mvcc/timestamp.ts';
 import type { TxnError } from './error.ts';
 import type { TxnHeartBeatRequest } from './request.ts';
-import type { Done, Work } from './work.ts';
+import type { CommandOutput, Work } from './work.ts';
 
-export function txnHeartBeat(work: Work, request: TxnHeartBeatRequest): Done {
+export function txnHeartBeat(work: Work, request: TxnHeartBeatRequest): CommandOutput {
   const { primary: key, startTs, adviseTtl } = request;
   const lock = work.reader.loadLock(key);
   if (lock?.startTs !== startTs) {

@@ -7,7 +7,7 @@ import type { KvSnapshot, WriteBatch } from '../kv/engine.ts';
 import type { MvccEvent } from '../mvcc/event.ts';
 import type { Lock } from '../mvcc/lock.ts';
 import { MvccReader } from '../mvcc/reader.ts';
-import type { KeyRange } from '../mvcc/scanner.ts';
+import type { EncodedRange } from '../mvcc/scanner.ts';
 import type { Ts } from '../mvcc/timestamp.ts';
 import { MvccTxn } from '../mvcc/txn.ts';
 import type { KeyLock, ReleasedLock } from '../mvcc/txn.ts';
@@ -25,7 +25,7 @@ export interface TxnContext {
   /** The Region's pessimistic locks that exist only in memory, indexed by user key. */
   readonly pessimisticLocks: ReadonlyMap<Bytes, Lock>;
   /** The Region's range of encoded keys. Scans stop at its boundaries. */
-  readonly range: KeyRange;
+  readonly range: EncodedRange;
   /** This is false on a new leader until it has raised its max_ts to a fresh timestamp from PD. */
   readonly isMaxTsSynced: boolean;
   /** The node's clock in microseconds, which is used for the deadlines of lock waits. */
@@ -54,7 +54,7 @@ export interface CommandResult {
 }
 
 /** The return value of a command's function. The rest of the `CommandResult` comes from its `Work`. */
-export interface Done {
+export interface CommandOutput {
   readonly response: TxnResponse;
   readonly events: readonly (TxnEvent | MvccEvent)[];
   readonly next?: TxnRequest;

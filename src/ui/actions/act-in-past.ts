@@ -19,7 +19,7 @@ let actedAt = -Infinity;
 export const hasJustActed = (): boolean => wallClock.now() - actedAt < ANSWER_MS;
 
 export function actingInPast(session: Session, source: WorldSource): Session {
-  prepareWhileLooking(session, source);
+  prepareWhileViewing(session, source);
   /** A second action must wait for the first, because it belongs to the history that the first one starts. */
   let turn: Promise<unknown> = Promise.resolve();
   let acts = 0;
@@ -61,7 +61,7 @@ export function actingInPast(session: Session, source: WorldSource): Session {
 const REST_MS = 120;
 
 /** Users look at a moment before they act on it, which leaves enough time to replay up to it in advance. */
-function prepareWhileLooking(session: Session, source: WorldSource): void {
+function prepareWhileViewing(session: Session, source: WorldSource): void {
   let seen: WorldSource['looking'] = null;
   let cancel: Cancel | undefined;
   let isBusy = false;

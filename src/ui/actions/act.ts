@@ -1,29 +1,36 @@
 // Issues the user's commands to the session, logs them, and shows any refusal.
 
-import type { Given, Session } from '../../browser/protocol/session-types.ts';
+import type { IssueResult, Session } from '../../browser/protocol/session-types.ts';
 import type { Mark } from '../../sim/mark.ts';
 import type { Command } from '../../sim/command.ts';
-import { givesAway, type Voice } from '../../projections/topics/wording/voice.ts';
+import { revealsRule, type Perspective } from '../../projections/topics/wording/perspective.ts';
 import { printCommand } from '../../lab/commands/print-command.ts';
 import { isCaseOpen, useScene } from '../state/lesson/scene-store.ts';
 import { showStatus } from '../state/selection/viewer-store.ts';
 import { selectionCloser } from './close-selection.ts';
-import { logGiven } from './command-log.ts';
+import { logIssued } from './command-log.ts';
 import { challengeRefusal } from '../state/lesson/referee-store.ts';
 
 /** The user's own perspective, which must still hide the secret rule of a true story. */
-const ownVoice = (): Voice => ({ actor: 'you', isRuleSecret: isCaseOpen(useScene.getState()) });
+const userPerspective = (): Perspective => ({
+  actor: 'you',
+  isRuleSecret: isCaseOpen(useScene.getState()),
+});
 
 const lineOf = (command: Command): string =>
-  givesAway(command, ownVoice()) ? command.type : printCommand(command);
+  revealsRule(command, userPerspective()) ? command.type : printCommand(command);
 
 /** Issues a command and adds it to the user's command log. */
-export async function giveLogged(session: Session, command: Command, mark?: Mark): Promise<Given> {
+export async function issueLogged(
+  session: Session,
+  command: Command,
+  mark?: Mark,
+): Promise<IssueResult> {
   const closeSelection = selectionCloser();
-  const given = await session.give(command, mark);
-  if (given.ok) closeSelection(command);
-  logGiven(session, lineOf(command), given);
-  return given;
+  const result = await session.give(command, mark);
+  if (result.ok) closeSelection(command);
+  logIssued(session, lineOf(command), result);
+  return result;
 }
 
 export const act = (session: Session, command: Command): Promise<void> =>
@@ -42,10 +49,10 @@ export async function actAll(
   if (refusal) return showStatus('', refusal, true);
   for (const [place, command] of all.entries()) {
     const mark: Mark | undefined = place > 0 ? { continues: true } : undefined;
-    const given = await (place < setup.length
+    const result = await (place < setup.length
       ? session.give(command, { ...mark, role: 'setup' })
-      : giveLogged(session, command, mark));
-    if (!given.ok) return showStatus(lineOf(command), given.reason, true);
+      : issueLogged(session, command, mark));
+    if (!result.ok) return showStatus(lineOf(command), result.reason, true);
   }
   return undefined;
 }

@@ -3,19 +3,19 @@ import { OPENING_SPEED } from '../../browser/protocol/pace.ts';
 import type { Session, Speed } from '../../browser/protocol/session-types.ts';
 import { setViewer, useViewer } from '../state/selection/viewer-store.ts';
 import { withPins } from '../state/view/pins.ts';
-import { useRunOn } from './run-on.ts';
-import { followBankPace, takeBankPace } from './bank-pace.ts';
+import { useRunUntil } from './run-to-event.ts';
+import { followBankPace, applyBankPace } from './bank-pace.ts';
 
 test('a cluster after the bank has none of its speed, form or step size', () => {
   const state: { speed: Speed } = { speed: OPENING_SPEED };
   const setSpeed = (speed: Speed): void => void (state.speed = speed);
   const session = { state: () => state, setSpeed } as unknown as Session;
-  const now = () => [state.speed, useRunOn.getState().kinds, useViewer.getState().draft];
+  const now = () => [state.speed, useRunUntil.getState().kinds, useViewer.getState().draft];
   const before = now();
   followBankPace(session);
   const open = (): void => {
     setViewer(withPins('ann', 'bob'));
-    takeBankPace(session);
+    applyBankPace(session);
   };
   open();
   expect(now().filter((each, i) => each === before[i])).toEqual([]);

@@ -4,14 +4,14 @@
 import { OPENING_SPEED } from '../../browser/protocol/pace.ts';
 import type { Session } from '../../browser/protocol/session-types.ts';
 import { setViewer, useViewer } from '../state/selection/viewer-store.ts';
-import { useRunOn } from './run-on.ts';
+import { useRunUntil } from './run-to-event.ts';
 
 /** A transfer takes about ten real seconds, which is slow enough to read what happens. */
 const SPEED = 60_000;
 const KINDS = ['transaction'] as const;
 
-export function takeBankPace(session: Session): void {
-  useRunOn.setState({ kinds: KINDS });
+export function applyBankPace(session: Session): void {
+  useRunUntil.setState({ kinds: KINDS });
   session.setSpeed(SPEED);
 }
 
@@ -21,7 +21,7 @@ export function followBankPace(session: Session): void {
     if (pinned.length > 0 || before.pinned.length === 0) return;
     setViewer({ draft: null });
     if (session.state().speed === SPEED) session.setSpeed(OPENING_SPEED);
-    if (useRunOn.getState().kinds === KINDS)
-      useRunOn.setState({ kinds: useRunOn.getInitialState().kinds });
+    if (useRunUntil.getState().kinds === KINDS)
+      useRunUntil.setState({ kinds: useRunUntil.getInitialState().kinds });
   });
 }

@@ -6,7 +6,7 @@ import { closeSheet } from '../state/selection/panels.ts';
 import { select, useViewer, type Selection } from '../state/selection/viewer-store.ts';
 
 /** A held or delayed message stays selected, so that it can be released or delivered. */
-const goesOn = ({ type, isInList }: Selection, command: Command): boolean =>
+const staysSelected = ({ type, isInList }: Selection, command: Command): boolean =>
   isInList === true ||
   (type === 'message' && ['hold', 'hold-kind', 'delay'].includes(command.type));
 
@@ -21,7 +21,7 @@ export function selectionCloser(): (command: Command) => void {
   const { selection } = useViewer.getState();
   return (command) => {
     if (selection === null || !isStillSelected(selection)) return;
-    if (goesOn(selection, command)) return;
+    if (staysSelected(selection, command)) return;
     select(null);
     if (isPhoneNow()) closeSheet();
   };

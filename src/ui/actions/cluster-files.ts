@@ -3,19 +3,19 @@
 import type { Session } from '../../browser/protocol/session-types.ts';
 import { t } from '../../language/translate.ts';
 import { showNotice } from '../platform/notices.ts';
-import { offerFile, say, undoStartOver } from './say-done.ts';
+import { download, reportResult, undoStartOver } from './report-and-save.ts';
 
 export async function saveRecording(session: Session): Promise<void> {
   const name = session.state().cluster?.name ?? 'loom';
   const text = await session.exportRecording();
-  offerFile(text, `${name.replace(/[^\p{L}\p{N}]+/gu, '-').toLowerCase()}.loom.json`);
+  download(text, `${name.replace(/[^\p{L}\p{N}]+/gu, '-').toLowerCase()}.loom.json`);
 }
 
 export async function startOver(session: Session, filled?: true): Promise<void> {
   const done = await session.clusters.startOver(filled);
   const text = t('The cluster started over with the same seed.');
   // Untranslated: it stands in for a console line.
-  say('start over', done, text);
+  reportResult('start over', done, text);
   if (!done.ok || session.state().cluster?.canUndo !== true) return;
   const undo = { label: t('Undo start over'), run: () => void undoStartOver(session) };
   showNotice({ text, icon: 'restart', undo });

@@ -14,11 +14,11 @@ import {
 import type { ClusterScreen, Route } from '../navigation/route.ts';
 import { showNotice } from '../platform/notices.ts';
 import { whenRunning } from '../state/cluster/live.ts';
-import { recall, remember } from '../platform/memory.ts';
+import { readLocal, writeLocal } from '../platform/web-storage.ts';
 import { setViewer, showStatus, useViewer } from '../state/selection/viewer-store.ts';
 
 let last: ClusterScreen = {
-  screen: recall('localStorage', 'tools')?.['all'] === true ? 'bench' : 'first',
+  screen: readLocal('localStorage', 'tools')?.['all'] === true ? 'bench' : 'first',
 };
 
 /** The screen on which this tab last showed the cluster. Initially, it is the one chosen in an earlier session. */
@@ -40,7 +40,7 @@ export function openWorkbench(): void {
 }
 
 export const rememberTools = (all: boolean): void =>
-  void remember('localStorage', 'tools', { all });
+  void writeLocal('localStorage', 'tools', { all });
 
 /** Redirects from a URL that cannot be opened to the cluster, where a notice explains why. */
 export function refuseAddress(name: string, reason: string): void {

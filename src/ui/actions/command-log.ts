@@ -1,12 +1,12 @@
 // Logs the commands that the user issued on this page, by typing or with a button, menu or key, and their results.
 
 import { create } from 'zustand';
-import type { Given, Session } from '../../browser/protocol/session-types.ts';
+import type { IssueResult, Session } from '../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import { lineRefused } from '../../lab/verbs/refusals.ts';
 import type { Consequences } from '../../projections/explanations/triggers/consequences.ts';
 
-export interface LogEntry {
+export interface CommandLogEntry {
   readonly id: number;
   /** Each lesson has a session of its own, which the log must not keep alive. */
   readonly givenIn: WeakRef<Session>;
@@ -24,7 +24,7 @@ export interface LogEntry {
 const ENTRIES_MAX = 200;
 
 /** Entries are ordered oldest first, and the oldest is dropped when the log is full. */
-export const useCommandLog = create<{ readonly entries: readonly LogEntry[] }>()(() => ({
+export const useCommandLog = create<{ readonly entries: readonly CommandLogEntry[] }>()(() => ({
   entries: [],
 }));
 
@@ -42,7 +42,7 @@ export function historyOf(session: Session): object {
 
 let lastId = 0;
 
-export function updateEntry(id: number, more: Partial<LogEntry>): void {
+export function updateEntry(id: number, more: Partial<CommandLogEntry>): void {
   useCommandLog.setState(({ entries }) => ({
     entries: entries.map((entry) => (entry.id === id ? { ...entry, ...more } : entry)),
   }));
@@ -69,16 +69,16 @@ export function logLine(
 }
 
 /** Logs a command that a control has just issued, as if its line had been typed. */
-export function logGiven(session: Session, line: string, given: Given): void {
+export function logIssued(session: Session, line: string, result: IssueResult): void {
   // A command's records reach the page before its answer does, and the next command's come later.
   const record = session.kept().findLast(({ event }) => event.type === 'command/given');
   const at = session.shownAt() / 1000;
   const answered = logLine(session, line);
-  if (!given.ok) return answered(lineRefused(given, at), given.reason);
+  if (!result.ok) return answered(lineRefused(result, at), result.reason);
   if (record?.event.type !== 'command/given')
     return answered({ ok: true, kind: 'nothing', at }, '');
   const { command } = record.event;
-  const { op } = given;
+  const { op } = result;
   return answered({ ok: true, kind: 'command', line, command, record: record.n, op, at }, '');
 }
 

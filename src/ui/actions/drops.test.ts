@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { offerOf } from '../../projections/explanations/actions/offers.ts';
-import { leaderOf } from '../../projections/topics/cluster/questions.ts';
+import { leaderOf } from '../../projections/topics/cluster/selectors.ts';
 import { worldOf } from '../../testing/fixtures/world-of.ts';
 import { recorded } from '../../testing/harness/drivers/lab-of.ts';
-import { keyThing } from '../state/selection/things.ts';
+import { keyEntity } from '../state/selection/entities.ts';
 import { dropOf, replicaMove } from './drops.ts';
 import { keyActions } from './table/key-actions.ts';
 import { moveEntries } from './table/replica-actions.ts';
@@ -22,8 +22,8 @@ const LINES = [
 const after = async (...lines: string[]) =>
   worldOf({ records: await recorded(7, { clients: 1 }, [...LINES, ...lines]) });
 const world = await after('join s4', 'join s5', 'wait 500ms', 'kill s5');
-const ann = keyThing('ann');
-const rawAnn = keyThing('ann', 'raw');
+const ann = keyEntity('ann');
+const rawAnn = keyEntity('ann', 'raw');
 
 test('a leader goes to a follower, and a replica to a running store without one', () => {
   const leader = Number(leaderOf(world, 1)?.store.slice(1));
@@ -50,13 +50,13 @@ test('a leader goes to a follower, and a replica to a running store without one'
 });
 
 test('money moves only between transactional keys that hold numbers', () => {
-  expect(dropOf(world, ann, keyThing('bob'))?.run).toBeTypeOf('function');
+  expect(dropOf(world, ann, keyEntity('bob'))?.run).toBeTypeOf('function');
   expect(dropOf(world, ann, ann)).toBeNull();
   expect(dropOf(world, ann, rawAnn)).toEqual({
     words: expect.stringMatching(/raw key/),
     run: null,
   });
-  expect(dropOf(world, keyThing('joe'), ann)).toEqual({
+  expect(dropOf(world, keyEntity('joe'), ann)).toEqual({
     words: 'joe does not hold a whole number.',
     run: null,
   });
@@ -66,12 +66,12 @@ test('a key’s actions keep to its kind, and say what they would do', async () 
   const split = await after('split ann --txn', 'wait 3s', 'begin', 'wait 1s');
   const action = (verb: string, key = ann, within = split) =>
     keyActions(within, key).find(({ id }) => id.startsWith(`${verb}:`));
-  expect(action('split-here', keyThing('joe'))?.hint).toBe(
+  expect(action('split-here', keyEntity('joe'))?.hint).toBe(
     'ann and bob get a Region of their own. No data moves.',
   );
   for (const key of [ann, rawAnn])
     expect(action('split-here', key)?.unavailable).toMatch(/first key/);
-  expect(action('split-here', keyThing('b', 'raw'))?.line).toBe('try split b');
+  expect(action('split-here', keyEntity('b', 'raw'))?.line).toBe('try split b');
   expect(offerOf(world, { type: 'split', key: 'b' })).toMatchObject({
     commands: [{ request: { space: 'raw' } }],
   });

@@ -1,16 +1,16 @@
 // Defines what drag and drop does in the picture: money moves between keys, and replicas move between stores.
 
 import { t } from '../../language/translate.ts';
-import { isAlive, leaderOf } from '../../projections/topics/cluster/questions.ts';
+import { isAlive, leaderOf } from '../../projections/topics/cluster/selectors.ts';
 import { nodeName, shown } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 import { parseNodeId, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';
 import type { Live } from '../state/cluster/live.ts';
-import { isSameThing } from '../state/selection/things.ts';
-import { setViewer, type KeyThing, type Target } from '../state/selection/viewer-store.ts';
+import { isSameEntity } from '../state/selection/entities.ts';
+import { setViewer, type KeyEntity, type Entity } from '../state/selection/viewer-store.ts';
 import { ifNoAccount, ifNoFreeClient } from './key-requests.ts';
-import { give } from './touch.ts';
+import { issueAll } from './apply-tool.ts';
 import { challengeBan } from '../state/lesson/referee-store.ts';
 
 interface DraggedReplica {
@@ -19,9 +19,9 @@ interface DraggedReplica {
   readonly region: RegionId;
 }
 
-export type Dragged = DraggedReplica | KeyThing;
+export type DraggedEntity = DraggedReplica | KeyEntity;
 
-export interface Drop {
+export interface DropAction {
   /** What the drop would do, or why it is refused. */
   readonly words: string;
   /** Null if the drop is refused. */
@@ -29,9 +29,9 @@ export interface Drop {
 }
 
 /** Returns null if there is nothing to show, such as over the dragged entity itself. */
-export function dropOf(world: World, dragged: Dragged, onto: Target): Drop | null {
+export function dropOf(world: World, dragged: DraggedEntity, onto: Entity): DropAction | null {
   if (dragged.type === 'key')
-    return onto.type === 'key' && !isSameThing(dragged, onto)
+    return onto.type === 'key' && !isSameEntity(dragged, onto)
       ? keyDrop(world, dragged, onto)
       : null;
   if (onto.type !== 'node' || onto.node === dragged.store) return null;
@@ -39,10 +39,10 @@ export function dropOf(world: World, dragged: Dragged, onto: Target): Drop | nul
   const { words, request } = replicaMove(world, dragged, onto.node);
   const ban = request && challengeBan(world, { commands: [{ type: 'pd', request }] });
   if (ban !== null) return { words: ban, run: null };
-  return { words, run: request && ((live) => give(live, [{ type: 'pd', request }])) };
+  return { words, run: request && ((live) => issueAll(live, [{ type: 'pd', request }])) };
 }
 
-function keyDrop(world: World, from: KeyThing, to: KeyThing): Drop {
+function keyDrop(world: World, from: KeyEntity, to: KeyEntity): DropAction {
   const obstacle =
     challengeBan(world, { verbs: ['move'] }) ??
     ifNoAccount(world, from) ??

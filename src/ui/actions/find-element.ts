@@ -1,48 +1,49 @@
 // Finds the DOM element that draws an entity, so that it can get the focus or anchor a menu.
 
-import { isSameThing } from '../state/selection/things.ts';
-import type { Target } from '../state/selection/viewer-store.ts';
-import { targetOf } from './thing-element.ts';
+import { isSameEntity } from '../state/selection/entities.ts';
+import type { Entity } from '../state/selection/viewer-store.ts';
+import { targetOf } from './entity-element.ts';
 
 const having = (name: string, value: string | number): string =>
   `[data-${name}="${CSS.escape(String(value))}"]`;
 
 /** The best match comes first. */
-function selectorsOf(thing: Target): string[] {
-  switch (thing.type) {
+function selectorsOf(entity: Entity): string[] {
+  switch (entity.type) {
     case 'node':
-      return [having('node', thing.node), having('menu-of', thing.node)];
+      return [having('node', entity.node), having('menu-of', entity.node)];
     case 'link': {
-      const { from, to, both } = thing;
+      const { from, to, both } = entity;
       const whole = [having('link', `${from}-${to}`), having('link', `${to}-${from}`)];
-      const way = having('way', `${from}>${to}`);
-      return both ? [...whole, way] : [way, ...whole];
+      const oneWay = having('way', `${from}>${to}`);
+      return both ? [...whole, oneWay] : [oneWay, ...whole];
     }
     case 'message':
-      return [having('message', thing.id)];
+      return [having('message', entity.id)];
     // A CSS selector cannot contain a zero byte, so `elementOf` compares the keys.
     case 'key':
       return ['[data-key]'];
     case 'transaction':
-      return [having('txn', thing.startTs)];
+      return [having('txn', entity.startTs)];
     case 'region':
-      return [`button${having('region', thing.region)}`, having('region', thing.region)];
+      return [`button${having('region', entity.region)}`, having('region', entity.region)];
   }
 }
 
 const isDrawn = (element: Element): boolean => element.getClientRects().length > 0;
 
 export function elementOf(
-  thing: Target,
+  entity: Entity,
   within: Element,
   preferred?: Element | null,
 ): Element | null {
   const [target, element] = targetOf(preferred ?? null) ?? [];
-  if (element && within.contains(element) && isSameThing(target, thing) && isDrawn(element))
+  if (element && within.contains(element) && isSameEntity(target, entity) && isDrawn(element))
     return element;
-  for (const selector of selectorsOf(thing)) {
+  for (const selector of selectorsOf(entity)) {
     const found = [...within.querySelectorAll(selector)].find(
-      (each) => (thing.type !== 'key' || isSameThing(targetOf(each)?.[0], thing)) && isDrawn(each),
+      (each) =>
+        (entity.type !== 'key' || isSameEntity(targetOf(each)?.[0], entity)) && isDrawn(each),
     );
     if (found !== undefined) return found;
   }

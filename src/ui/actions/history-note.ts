@@ -10,7 +10,7 @@ import { showNotice } from '../platform/notices.ts';
 import { REFUSED } from '../state/selection/viewer-store.ts';
 import { isCaseOpen, useScene } from '../state/lesson/scene-store.ts';
 
-type How = 'begun' | 'opened' | 'undone';
+type SwitchKind = 'begun' | 'opened' | 'undone';
 
 function undoneWords({ left, dropped, undoneStep }: Switched): string {
   // A history keeps only the line of a command and not its type, so no line is shown while a rule is secret.
@@ -29,7 +29,7 @@ function undoneWords({ left, dropped, undoneStep }: Switched): string {
   ]);
 }
 
-function switchWords(how: How, switched: Switched): string {
+function switchWords(how: SwitchKind, switched: Switched): string {
   const history = historyName(switched.history);
   if (how === 'undone') return undoneWords(switched);
   if (how === 'opened') return t('You are in {history}.', { history });
@@ -40,7 +40,7 @@ function switchWords(how: How, switched: Switched): string {
   });
 }
 
-export function noteSwitch(session: Session, how: How, switched: Switched): void {
+export function noteSwitch(session: Session, how: SwitchKind, switched: Switched): void {
   const { history, left } = switched;
   const label =
     how === 'undone' ? t('Redo') : t('Back to {history}', { history: historyName(left) });
@@ -57,7 +57,7 @@ export function noteSwitch(session: Session, how: How, switched: Switched): void
 }
 
 /** Reports the result of a history switch, including a refusal. */
-export function noteDone(session: Session, how: How, done: Read<Switched>): void {
+export function noteDone(session: Session, how: SwitchKind, done: Read<Switched>): void {
   if (done.ok) noteSwitch(session, how, done);
   else showNotice({ text: done.reason, ...REFUSED });
 }

@@ -8,7 +8,14 @@ import { closeNotice, showNotice } from '../platform/notices.ts';
 import type { Live } from '../state/cluster/live.ts';
 
 const IDLE_MS = 5 * 60_000;
-const TOUCHES = ['pointerdown', 'pointermove', 'click', 'keydown', 'wheel', 'visibilitychange'];
+const INPUT_EVENTS = [
+  'pointerdown',
+  'pointermove',
+  'click',
+  'keydown',
+  'wheel',
+  'visibilitychange',
+];
 const TOPIC = 'idle-traffic';
 
 /** Other loads are not stopped, because scripts rely on them running for as long as requested. */
@@ -23,7 +30,7 @@ export function stopIdleTraffic({ session, source }: Live): void {
   let touchedAt = wallClock.now();
   let driven = session.timesDriven();
   const touch = (): void => void (touchedAt = wallClock.now());
-  for (const type of TOUCHES) addEventListener(type, touch, { capture: true, passive: true });
+  for (const type of INPUT_EVENTS) addEventListener(type, touch, { capture: true, passive: true });
   session.subscribe(() => session.state().playing && closeNotice(TOPIC));
   session.onRecords({
     reset() {

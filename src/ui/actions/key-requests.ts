@@ -4,12 +4,12 @@ import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
 import { keysAfterConversion } from '../../projections/explanations/actions/key-kinds.ts';
 import { isInTransaction } from '../../projections/explanations/actions/obstacles.ts';
-import { isAlive } from '../../projections/topics/cluster/questions.ts';
+import { isAlive } from '../../projections/topics/cluster/selectors.ts';
 import { shown } from '../../projections/state/format.ts';
 import { isBalance } from '../../projections/state/mvcc.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import type { KeyThing } from '../state/selection/viewer-store.ts';
+import type { KeyEntity } from '../state/selection/viewer-store.ts';
 
 /** A running client, and if possible one that is not in a transaction. */
 export function clientToAsk(world: World): NodeId | undefined {
@@ -35,7 +35,7 @@ export const accountNames = (world: World): Bytes[] =>
     .toSorted();
 
 /** Why a key cannot take part in a transfer. */
-export function ifNoAccount(world: World, { key, space }: KeyThing): string | undefined {
+export function ifNoAccount(world: World, { key, space }: KeyEntity): string | undefined {
   const name = shown(key);
   if (space === 'raw' && !world.samples.raw.includes(key))
     return t('{name} is a raw key, and a transfer sees only transactional keys.', { name });

@@ -2,24 +2,24 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
-import { by } from '../../lab/commands/clients.ts';
+import { clientPrefix } from '../../lab/commands/clients.ts';
 import { AMOUNT } from '../../projections/explanations/actions/money-offers.ts';
 import { bankOf, type Bank } from '../../projections/topics/bank/bank.ts';
 import type { World } from '../../projections/state/world.ts';
-import { wordOf } from '../../projections/topics/wording/line-word.ts';
+import { wordOf } from '../../projections/topics/wording/console-word.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { runLine } from './tools.ts';
 import { pinsNow } from '../state/view/use-view.ts';
 
-interface Way {
+interface Direction {
   readonly from: Bytes;
   readonly to: Bytes;
   readonly back: boolean;
 }
 
 /** The direction of the next transfer, or null unless there are two accounts. */
-function wayOf({ accounts, isMoney }: Bank): Way | null {
+function directionOf({ accounts, isMoney }: Bank): Direction | null {
   const [first, second] = accounts;
   if (first === undefined || second === undefined || !isMoney) return null;
   const back = Number(first.stored ?? 0) < AMOUNT && Number(second.stored ?? 0) >= AMOUNT;
@@ -28,7 +28,7 @@ function wayOf({ accounts, isMoney }: Bank): Way | null {
 
 interface TellerButton {
   readonly client: NodeId;
-  readonly move: Way | null;
+  readonly move: Direction | null;
   readonly dead: boolean;
   readonly busy: boolean;
 }
@@ -38,14 +38,14 @@ export function tellersOf(world: World, keys: readonly Bytes[]): TellerButton[] 
   const bank = bankOf(world, world.at, keys);
   return bank.tellers.map(({ client, deadSince, op }) => ({
     client,
-    move: wayOf(bank),
+    move: directionOf(bank),
     dead: deadSince !== null,
     busy: op !== null,
   }));
 }
 
 /** The label of the button that starts a transfer. */
-export const moveWords = ({ back }: Way): string =>
+export const moveWords = ({ back }: Direction): string =>
   back ? t('Move {amount} back', { amount: AMOUNT }) : t('Move {amount}', { amount: AMOUNT });
 
 /** Moves money from the first account to the second, or back once the first is empty. The speed is unchanged. */
@@ -54,10 +54,13 @@ export async function startTransfer(
   client: NodeId,
   keys = pinsNow(),
 ): Promise<void> {
-  const way = wayOf(bankOf(source.world, source.shownAt(), keys));
-  if (way !== null)
+  const direction = directionOf(bankOf(source.world, source.shownAt(), keys));
+  if (direction !== null)
     // Untranslated: it is a console line.
-    await runLine(session, `${by(client)}move ${AMOUNT} ${wordOf(way.from)} ${wordOf(way.to)}`);
+    await runLine(
+      session,
+      `${clientPrefix(client)}move ${AMOUNT} ${wordOf(direction.from)} ${wordOf(direction.to)}`,
+    );
 }
 
 /** Reads all accounts at a single timestamp. */
@@ -67,7 +70,7 @@ export async function readAccounts(
   keys = pinsNow(),
 ): Promise<void> {
   // Untranslated: it is a console line.
-  await runLine(session, `${by(client)}read ${keys.map(wordOf).join(' ')}`);
+  await runLine(session, `${clientPrefix(client)}read ${keys.map(wordOf).join(' ')}`);
 }
 
 /** The bank's clients that could begin a transfer now. */

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { ClusterPlan } from '../../browser/protocol/session-types.ts';
 import type { Command } from '../../sim/command.ts';
 import { bankOf } from '../../projections/topics/bank/bank.ts';
-import { leaderOfKey } from '../../projections/topics/transactions/key-home.ts';
+import { leaderOfKey } from '../../projections/topics/transactions/key-lookup.ts';
 import { bytesOf } from '../../base/bytes.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import type { Live } from '../state/cluster/live.ts';
@@ -13,7 +13,7 @@ import { useViewer } from '../state/selection/viewer-store.ts';
 import { openBank } from './open-bank.ts';
 import { isSetup, type Mark } from '../../sim/mark.ts';
 import { narrate } from '../../projections/explanations/narrator/narrate.ts';
-import { invitation } from '../../projections/explanations/narrator/accounts.ts';
+import { transferPrompt } from '../../projections/explanations/narrator/accounts.ts';
 import { storyOf } from '../../projections/explanations/story/story.ts';
 
 test.each([['put ann 100'], ['kill s1', 'kill s2']])(
@@ -49,7 +49,9 @@ test.each([['put ann 100'], ['kill s1', 'kill s2']])(
     expect(lab.conductor.recording().commands.filter((each) => !isSetup(each))).toEqual([]);
     expect(storyOf(lab.world).filter(({ text }) => text.includes('read'))).toEqual([]);
     const { kind } = narrate(lab.world, lab.world.at);
-    expect(invitation(lab.world, lab.world.at, ['ann', 'bob'], kind)).toContain('Move some money');
+    expect(transferPrompt(lab.world, lab.world.at, ['ann', 'bob'], kind)).toContain(
+      'Move some money',
+    );
     expect(useViewer.getState().said).toBeNull();
     expect(bankOf(lab.world, lab.world.at, useViewer.getState().pinned).read).toBe(200);
     expect(useNotices.getState().notices).toMatchObject([

@@ -10,20 +10,20 @@ import {
   heldKeys,
   leaderOfKey,
   regionOfKey,
-} from '../../projections/topics/transactions/key-home.ts';
-import { storesOf } from '../../projections/topics/cluster/questions.ts';
+} from '../../projections/topics/transactions/key-lookup.ts';
+import { storesOf } from '../../projections/topics/cluster/selectors.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { chooseScreen, rememberTools } from './cluster-screen.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { setViewer, showStatus } from '../state/selection/viewer-store.ts';
 import { showNotice } from '../platform/notices.ts';
-import { takeBankPace } from './bank-pace.ts';
+import { applyBankPace } from './bank-pace.ts';
 import { withPins } from '../state/view/pins.ts';
 import { closeSheet } from '../state/selection/panels.ts';
-import { asActor } from '../state/lesson/staged.ts';
+import { asActor } from '../state/lesson/staged-commands.ts';
 import { t } from '../../language/translate.ts';
-import { wayBack } from './way-back.ts';
+import { returnOffer } from './return-offer.ts';
 import { runSetup } from './run-setup.ts';
 
 const ACCOUNTS: readonly [Bytes, Bytes] = ['ann', 'bob'];
@@ -51,36 +51,36 @@ export function goToBank(live: Live): void {
 export async function openBankAddress(live: Live): Promise<void> {
   rememberTools(true);
   // The cluster's contents are unknown until it has a leader.
-  await live.session.run(LED);
+  await live.session.run(WAIT_FOR_LEADER);
   await openBank(live);
 }
 
-const LED = "wait until {leader('r1')}";
+const WAIT_FOR_LEADER = "wait until {leader('r1')}";
 
 /** Whether the cluster is empty and healthy, so that the bank neither disturbs anything nor waits for a repair. */
-function hasRoom(world: World): boolean {
-  const isWhole = Object.values(world.nodes).every(({ status }) => status === 'up');
+function canHostBank(world: World): boolean {
+  const isAllUp = Object.values(world.nodes).every(({ status }) => status === 'up');
   const isPlain = storesOf(world).length >= PLAN.stores && world.broken.length === 0;
-  return heldKeys(world).size === 0 && isWhole && isPlain && !hasCuts(world);
+  return heldKeys(world).size === 0 && isAllUp && isPlain && !hasCuts(world);
 }
 
 async function open({ session, source }: Live): Promise<void> {
   const { phase } = session.state();
-  if (isLockedOut(phase) || !hasRoom(source.live)) {
-    const { warning, buttons } = await wayBack(session);
+  if (isLockedOut(phase) || !canHostBank(source.live)) {
+    const { warning, buttons } = await returnOffer(session);
     const made = await session.clusters.create({ name: t('The bank'), ...PLAN });
     if (!made.ok) return showStatus('', made.reason, true);
     showNotice(warning ?? { text: t('The bank has its own cluster. Yours is kept.'), buttons });
   }
   // `source.live` is the previous cluster's world until this cluster has answered a request.
-  const led = (await session.run(LED)) as RunAnswer;
+  const led = (await session.run(WAIT_FOR_LEADER)) as RunAnswer;
   if (!led.ok) return showStatus('', led.reason, true);
   setViewer({ selection: null, region: null });
   closeSheet();
   setViewer(withPins(...ACCOUNTS));
   const problem = await asActor(session, 'bank', () => fill({ session, source }));
   if (problem !== null) return showStatus('', problem, true);
-  takeBankPace(session);
+  applyBankPace(session);
   session.play();
 }
 
@@ -96,13 +96,13 @@ async function fill(live: Live): Promise<string | null> {
   const settled = 'wait until {quiet() && operators().length == 0}';
   const problem =
     (await run(...clients, ...opened, quiet, ...split, settled)) ??
-    (await run(...apart(world()), settled, ...readsOf(world()), settled));
+    (await run(...spreadLeaders(world()), settled, ...readsOf(world()), settled));
   // PD uses slightly stale counts, so it may have moved the other leader to the same store.
-  return problem ?? run(...apart(world()), settled);
+  return problem ?? run(...spreadLeaders(world()), settled);
 }
 
 /** Puts the two leaders on different stores, to make it obvious that no store can do the transfer alone. */
-function apart(world: World): string[] {
+function spreadLeaders(world: World): string[] {
   const [one, other] = ACCOUNTS.map((key) => leaderOfKey(world, key));
   const region = regionOfKey(world, ACCOUNTS[1]);
   const free = storesOf(world).find((store) => store !== one);

@@ -1,14 +1,14 @@
 // Opens the Odds page (“When was it decided?”) for the current run. The URL contains the run if it fits.
 
 import type { Session } from '../../browser/protocol/session-types.ts';
-import type { Actor } from '../../projections/topics/wording/voice.ts';
+import type { Actor } from '../../projections/topics/wording/perspective.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { isCurrent, navigate, useNavigation, type Navigation } from '../navigation/navigate.ts';
 import { reportFailure, showStatus } from '../state/selection/viewer-store.ts';
 import { isCaseOpen, useScene, type SceneState } from '../state/lesson/scene-store.ts';
-import { voiceAt } from '../state/lesson/scene-voice.ts';
+import { perspectiveAt } from '../state/lesson/scene-perspective.ts';
 
-export interface AskedRun {
+export interface OddsRun {
   readonly recording: Recording;
   readonly hash: string;
   /** The actor who issued the run's last kill, whom the headline may mention. */
@@ -17,9 +17,9 @@ export interface AskedRun {
   readonly from: Navigation | null;
 }
 
-let asked: { readonly visit: string; readonly run: AskedRun } | null = null;
+let asked: { readonly visit: string; readonly run: OddsRun } | null = null;
 
-export const runAskedIn = (visit: string): AskedRun | null =>
+export const oddsRunFor = (visit: string): OddsRun | null =>
   asked?.visit === visit ? asked.run : null;
 
 /** The chart names the run's commands, which would give away the rule of an unsolved true story. */
@@ -42,7 +42,7 @@ async function open(session: Session, outcome: string | undefined): Promise<void
   const hash = read.hash ?? '';
   const link = writeLink({ recording, hash, build: __BUILD_ID__ });
   const kill = recording.commands.findLast(({ command }) => command.type === 'kill');
-  const { actor } = voiceAt(scene, kill?.at ?? Infinity);
+  const { actor } = perspectiveAt(scene, kill?.at ?? Infinity);
   navigate({ screen: 'odds', outcome, link: link.ok ? link.fragment : undefined });
   asked = { visit: useNavigation.getState().visit, run: { recording, hash, actor, from } };
 }

@@ -3,20 +3,20 @@
 import { t } from '../../language/translate.ts';
 import type { Done } from '../../browser/protocol/session-types.ts';
 import type { Live } from '../state/cluster/live.ts';
-import { noticesNow, showNotice, type Notice } from '../platform/notices.ts';
+import { noticesNow, showNotice, type PageNotice } from '../platform/notices.ts';
 import { isPlaygroundRun, showCallsIfAny } from './program-run.ts';
-import { say } from './say-done.ts';
+import { reportResult } from './report-and-save.ts';
 import { showStatus } from '../state/selection/viewer-store.ts';
 import { navigate, routeNow } from '../navigation/navigate.ts';
-import { kindOf } from '../navigation/route.ts';
+import { routeKindOf } from '../navigation/route.ts';
 import { clusterScreen } from './cluster-screen.ts';
-import { withWayBack } from './way-back.ts';
+import { withReturnOffer } from './return-offer.ts';
 
 /** `before` holds the notices that were showing before the file was read. */
 export async function openRecording(
   live: Live,
   file: { readonly name: string; readonly text: string },
-  before: readonly Notice[],
+  before: readonly PageNotice[],
 ): Promise<Done> {
   const { name, text } = file;
   const { session } = live;
@@ -24,14 +24,14 @@ export async function openRecording(
     ? ({ ok: true, recording: text } as const)
     : await played(name, text);
   if (!read.ok) return read;
-  const done = await withWayBack(session, () =>
+  const done = await withReturnOffer(session, () =>
     isPlaygroundRun(text) ? openedAtItsEnd(session, text) : session.importRecording(read.recording),
   );
   if (!done.ok) return done;
-  if (kindOf(routeNow()) !== 'cluster') navigate(clusterScreen());
-  say(openLine(name), done, t('The recording runs in its own cluster.'));
+  if (routeKindOf(routeNow()) !== 'cluster') navigate(clusterScreen());
+  reportResult(openLine(name), done, t('The recording runs in its own cluster.'));
   // A warning about the file matters more than the confirmation that it opened.
-  const isNew = ({ topic, text: words }: Notice): boolean =>
+  const isNew = ({ topic, text: words }: PageNotice): boolean =>
     topic !== undefined && !before.some((old) => old.topic === topic && old.text === words);
   noticesNow().filter(isNew).forEach(showNotice);
   showCallsIfAny(live.source);

@@ -1,9 +1,9 @@
 // Opens and closes a request trace on the workbench. Both add a browser history entry, so Back undoes them.
 
-import type { TraceSubject } from '../../projections/explanations/why/traced.ts';
+import type { TraceSubject } from '../../projections/explanations/why/explained-trace.ts';
 import { addressOfView, type ViewName } from '../../projections/pictures/views/names.ts';
 import { pushRoute, routeNow } from '../navigation/navigate.ts';
-import { isOnBench, kindOf } from '../navigation/route.ts';
+import { isOnBench, routeKindOf } from '../navigation/route.ts';
 import { setViewer } from '../state/selection/viewer-store.ts';
 import { showSide } from '../state/selection/panels.ts';
 
@@ -11,7 +11,7 @@ import { showSide } from '../state/selection/panels.ts';
 export function showWithTrace(view: ViewName | null, trace: TraceSubject | undefined): void {
   const route = routeNow();
   pushRoute(
-    kindOf(route) === 'cluster'
+    routeKindOf(route) === 'cluster'
       ? { screen: 'bench', view: addressOfView(view), present: route.present, trace }
       : { ...route, trace, ...(!isOnBench(route) && { tools: true }) },
   );

@@ -13,12 +13,12 @@ import {
   useNavigation,
   type Navigation,
 } from '../navigation/navigate.ts';
-import { isInTraffic, kindOf } from '../navigation/route.ts';
+import { isInTraffic, routeKindOf } from '../navigation/route.ts';
 import { showNotice } from '../platform/notices.ts';
 import { whenRunning, type Live } from '../state/cluster/live.ts';
 import { closeSheet } from '../state/selection/panels.ts';
 import { reportFailure, setViewer } from '../state/selection/viewer-store.ts';
-import { noteTraffic, trafficWish } from '../state/view/page-memory.ts';
+import { noteTraffic, trafficOptions } from '../state/view/page-memory.ts';
 import { startOver } from './cluster-files.ts';
 import { goToTraffic, showNotOpened } from './cluster-screen.ts';
 import { stopIdleTraffic } from './idle-traffic.ts';
@@ -38,26 +38,29 @@ export function toggleTraffic(live: Live): void {
 }
 
 /** Whether this navigation needs the Traffic cluster, or null if either cluster will do. */
-function wantsTraffic({ route, by }: Navigation): boolean | null {
+function needsTraffic({ route, by }: Navigation): boolean | null {
   if (isInTraffic(route)) return true;
   const isOwn =
-    by === 'return' ? kindOf(route) === 'cluster' : by === 'control' && route.screen === 'first';
+    by === 'return'
+      ? routeKindOf(route) === 'cluster'
+      : by === 'control' && route.screen === 'first';
   return isOwn ? false : null;
 }
 
-function switchTo(live: Live, isWanted: boolean, isDue = (): boolean => true): void {
+function switchTo(live: Live, toTraffic: boolean, isDue = (): boolean => true): void {
   const { session } = live;
   const work = async (): Promise<void> => {
-    if (!isDue() || isWanted === hasTraffic(session) || session.state().playground !== null) return;
-    if (isWanted) wasPlaying = session.state().playing;
+    if (!isDue() || toTraffic === hasTraffic(session) || session.state().playground !== null)
+      return;
+    if (toTraffic) wasPlaying = session.state().playing;
     // A cluster that was left stopped must not run for a few frames.
     else if (!wasPlaying) session.stop();
     setViewer({ selection: null, tool: null, region: null });
     closeSheet();
-    const done = await session.switchCluster(isWanted ? trafficWish() : null);
-    if (!done.ok) return showNotOpened(isWanted ? t('Traffic') : t('your cluster'), done.reason);
-    if (isWanted || wasPlaying) session.play();
-    if (isWanted) offerStart(live);
+    const done = await session.switchCluster(toTraffic ? trafficOptions() : null);
+    if (!done.ok) return showNotOpened(toTraffic ? t('Traffic') : t('your cluster'), done.reason);
+    if (toTraffic || wasPlaying) session.play();
+    if (toTraffic) offerStart(live);
   };
   const turn = asWork('traffic', Promise.resolve(switching).then(work))
     .catch(reportFailure)
@@ -92,10 +95,10 @@ export function followTraffic(live: Live): void {
   if (opening.by === 'address' && isInTraffic(opening.route))
     whenRunning(session, () => hasTraffic(session) && offerStart(live));
   onVisit((navigation) => {
-    const isWanted = wantsTraffic(navigation);
+    const toTraffic = needsTraffic(navigation);
     // On page load, the first call to the session already opens the cluster that the URL names.
-    if (isWanted === null || session.state().cluster === null) return;
-    switchTo(live, isWanted, () => isCurrent(navigation.visit));
+    if (toTraffic === null || session.state().cluster === null) return;
+    switchTo(live, toTraffic, () => isCurrent(navigation.visit));
   });
   useNavigation.subscribe(() => showInAddress(session));
   let shown: string | undefined;
@@ -104,7 +107,7 @@ export function followTraffic(live: Live): void {
     if (cluster === null || cluster.id === shown) return;
     shown = cluster.id;
     if (cluster.isTraffic) noteTraffic(cluster.id);
-    if (cluster.isTraffic && switching === null && kindOf(routeNow()) === 'cluster')
+    if (cluster.isTraffic && switching === null && routeKindOf(routeNow()) === 'cluster')
       replaceRoute({ ...routeNow(), screen: 'bench' });
     showInAddress(session);
   };

@@ -7,14 +7,16 @@ import { isCurrent, openLayer, useNavigation } from '../navigation/navigate.ts';
 import { reportFailure } from '../state/selection/viewer-store.ts';
 import type { WhatIfSubject } from './what-if-command.ts';
 
-interface Asked {
+interface WhatIfRequest {
   readonly visit: string;
   readonly number: number;
   readonly question: string | null;
 }
 
 /** The last question that a control asked. It is stored here because the URL cannot hold its title. */
-export const useAskedWhatIf = create<{ readonly asked: Asked | null }>()(() => ({ asked: null }));
+export const useWhatIfRequest = create<{ readonly asked: WhatIfRequest | null }>()(() => ({
+  asked: null,
+}));
 
 async function open(session: Session, subject: WhatIfSubject): Promise<void> {
   const { visit } = useNavigation.getState();
@@ -26,7 +28,7 @@ async function open(session: Session, subject: WhatIfSubject): Promise<void> {
   if (!isCurrent(visit)) return;
   const read = readRecording(text);
   const number = read.ok ? indexOf(read.recording, subject) + 1 : 0;
-  useAskedWhatIf.setState({ asked: { visit, number, question: subject.question ?? null } });
+  useWhatIfRequest.setState({ asked: { visit, number, question: subject.question ?? null } });
   openLayer('whatIf', number);
 }
 

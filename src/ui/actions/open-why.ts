@@ -2,7 +2,10 @@
 // shows one step of the explanation.
 
 import { onLanguageChange, t } from '../../language/translate.ts';
-import type { ElectionLink, Brief } from '../../projections/explanations/why/answer/brief.ts';
+import type {
+  ElectionLink,
+  WhySummary,
+} from '../../projections/explanations/why/answer/summary.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { FIELDS, isInside, listenToKeys } from '../navigation/keys.ts';
 import {
@@ -13,11 +16,11 @@ import {
   setMode,
   useNavigation,
 } from '../navigation/navigate.ts';
-import { isOnBench, kindOf } from '../navigation/route.ts';
+import { isOnBench, routeKindOf } from '../navigation/route.ts';
 import { closeSide, showSide, usePanels } from '../state/selection/panels.ts';
 import { setViewer, showStatus, useViewer } from '../state/selection/viewer-store.ts';
 import { useShownStep, useWhyMarks } from '../state/selection/why-marks.ts';
-import { useWhy, type WhyAbout } from '../state/selection/why-store.ts';
+import { useWhy, type WhyTarget } from '../state/selection/why-store.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { answerAbout, operationIn } from './why-answer.ts';
 import { wallClock } from '../clock/wall-clock.ts';
@@ -25,7 +28,7 @@ import { onCommand } from './on-command.ts';
 import { showWithTrace } from './open-trace.ts';
 
 /** The state of the open Why panel, including what to restore on closing. It carries over to follow-up questions. */
-interface Stay {
+interface WhyContext {
   readonly live: Live;
   readonly visit: string;
   readonly wasPlaying: boolean;
@@ -36,29 +39,31 @@ interface Stay {
   readonly stop: () => void;
 }
 
-let stay: Stay | null = null;
+let context: WhyContext | null = null;
 /** The index of the answer's most recently selected step. The user may since have moved to another time. */
 let chosen: number | null = null;
 
 /** Opens the Why panel to explain `about` at the time being shown. It defaults to the current selection. */
-export const askWhy = (live: Live, about: WhyAbout | null = useViewer.getState().selection): void =>
-  openWhy(live, about);
+export const askWhy = (
+  live: Live,
+  about: WhyTarget | null = useViewer.getState().selection,
+): void => openWhy(live, about);
 
 /**
  * Pauses the simulation and opens the Why panel to explain `about`. `step` is the index of the answer's step to show
  * first, and defaults to the step with the first symptom.
  */
-export function openWhy(live: Live, about: WhyAbout | null, step?: number): void {
+export function openWhy(live: Live, about: WhyTarget | null, step?: number): void {
   if (about === null)
     return showStatus('why', t('Select something first, such as a store or a write.'), true);
-  if (stay !== null && stay.live.session !== live.session) closeWhy();
-  const before = stay;
+  if (context !== null && context.live.session !== live.session) closeWhy();
+  const before = context;
   before?.stop();
   const wasPlaying = before?.wasPlaying ?? live.session.state().playing;
   live.session.stop();
   const askedAt = live.source.shownAt();
   const answer = answerAbout(live, about);
-  const op = kindOf(routeNow()) === 'cluster' ? operationIn(about) : null;
+  const op = routeKindOf(routeNow()) === 'cluster' ? operationIn(about) : null;
   useWhy.setState({ open: { about, answer, wasPlaying } });
   if (isOnBench(routeNow())) {
     setViewer({ selection: null, panelOpen: false });
@@ -70,7 +75,7 @@ export function openWhy(live: Live, about: WhyAbout | null, step?: number): void
   const isStep = step !== undefined && step in steps;
   setMode({ whyStep: isStep && op !== null ? step + 1 : undefined });
   moveTo(live, answer.brief, isStep ? step : symptom);
-  stay = {
+  context = {
     live,
     visit: useNavigation.getState().visit,
     wasPlaying,
@@ -84,8 +89,8 @@ export function openWhy(live: Live, about: WhyAbout | null, step?: number): void
 // playhead, so first return to the time at which the question was asked.
 onLanguageChange(() => {
   const about = useWhy.getState().open?.about;
-  if (stay === null || about === undefined) return;
-  const { live, askedAt } = stay;
+  if (context === null || about === undefined) return;
+  const { live, askedAt } = context;
   live.source.lookBack.to(askedAt);
   live.source.lookBack.frame(wallClock.now());
   openWhy(live, about, chosen ?? undefined);
@@ -94,31 +99,31 @@ onLanguageChange(() => {
 /** Pauses the simulation and shows the cluster as it was at the given step of the current answer. */
 export function showWhyStep(index: number): void {
   const { open } = useWhy.getState();
-  if (stay === null || open === null) return;
-  stay.live.session.stop();
-  moveTo(stay.live, open.answer.brief, index);
+  if (context === null || open === null) return;
+  context.live.session.stop();
+  moveTo(context.live, open.answer.brief, index);
   if (routeNow().why !== undefined) setMode({ whyStep: index + 1 });
 }
 
 /** Closes the Why panel and opens the Election figure, paused at the given election. */
 export function showElection({ region, at }: ElectionLink): void {
-  if (stay === null) return;
-  const { source } = stay.live;
-  stay = { ...stay, wasPlaying: false };
+  if (context === null) return;
+  const { source } = context.live;
+  context = { ...context, wasPlaying: false };
   showWithTrace('election', undefined);
   closeWhy();
   setViewer({ region });
   source.lookBack.to(at);
 }
 
-function moveTo({ source }: Live, brief: Brief, index: number | null): void {
+function moveTo({ source }: Live, summary: WhySummary, index: number | null): void {
   chosen = index;
-  const step = index === null ? undefined : brief.steps[index];
+  const step = index === null ? undefined : summary.steps[index];
   if (step !== undefined) source.lookBack.to(step.at);
-  mark(brief, index);
+  mark(summary, index);
 }
 
-function mark({ steps, trace }: Brief, current: number | null): void {
+function mark({ steps, trace }: WhySummary, current: number | null): void {
   const marks = { steps: steps.map(({ at }) => at), current, op: trace?.op ?? null };
   useWhyMarks.setState({ marks: { ...marks, show: showWhyStep } });
   const step = current === null ? undefined : steps[current];
@@ -130,7 +135,7 @@ function mark({ steps, trace }: Brief, current: number | null): void {
  * Installs listeners that close the Why panel when the user moves on, for example by navigating or running a command.
  * They also highlight the selected step only while the playhead is on it. Returns a function that removes them.
  */
-function watch({ source }: Live, brief: Brief, op: number | null): () => void {
+function watch({ source }: Live, summary: WhySummary, op: number | null): () => void {
   const { history } = source;
   const { visit, route } = useNavigation.getState();
   const isBench = isOnBench(route);
@@ -139,9 +144,9 @@ function watch({ source }: Live, brief: Brief, op: number | null): () => void {
       if (source.history !== history) return closeWhy();
       // A jump to the past has been requested but not drawn yet, so leave the highlight as it is.
       if (source.looking === null && !source.lookBack.isLive) return undefined;
-      const isThere = chosen !== null && brief.steps[chosen]?.at === source.shownAt();
+      const isThere = chosen !== null && summary.steps[chosen]?.at === source.shownAt();
       const current = isThere ? chosen : null;
-      return current === useWhyMarks.getState().marks?.current ? undefined : mark(brief, current);
+      return current === useWhyMarks.getState().marks?.current ? undefined : mark(summary, current);
     }),
     useNavigation.subscribe((now) => {
       const hasLeft = now.visit !== visit || isOnBench(now.route) !== isBench;
@@ -174,9 +179,9 @@ function isEscapeFor(event: KeyboardEvent): boolean {
 
 /** Closes the Why panel, returns to the present, and resumes the simulation if it was playing before. */
 export function closeWhy(): void {
-  if (stay === null) return;
-  const { live, visit, wasPlaying, focus, stop } = stay;
-  stay = null;
+  if (context === null) return;
+  const { live, visit, wasPlaying, focus, stop } = context;
+  context = null;
   stop();
   const hasFocus = document.activeElement?.closest('.why-panel') !== null;
   useWhy.setState({ open: null });
@@ -188,7 +193,7 @@ export function closeWhy(): void {
   // Remove the question from the URL only if the user is still on the same screen. After navigation, the URL belongs to
   // the new screen and may contain a different question.
   if (isCurrent(visit)) closeLayer('why');
-  const isShown = isCurrent(visit) || kindOf(routeNow()) === 'cluster';
+  const isShown = isCurrent(visit) || routeKindOf(routeNow()) === 'cluster';
   if (wasPlaying && isShown) live.session.play();
   if (hasFocus && (focus instanceof HTMLElement || focus instanceof SVGElement)) focus.focus();
 }

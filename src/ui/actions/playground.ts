@@ -21,7 +21,7 @@ export function toggleTime(session: Session): void {
 }
 
 /** Notifies the local copy of a playground when the user starts or stops viewing the past. */
-export function holdWhileLooking(session: Session, source: WorldSource): void {
+export function holdWhileInPast(session: Session, source: WorldSource): void {
   let isPast = false;
   source.subscribeStage(() => {
     if (isPast === (source.looking !== null)) return;

@@ -4,7 +4,7 @@ import { create } from 'zustand';
 import type { World } from '../../projections/state/world.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { replaceRoute, routeNow } from '../navigation/navigate.ts';
-import { kindOf } from '../navigation/route.ts';
+import { routeKindOf } from '../navigation/route.ts';
 import type { WorldSource } from '../state/cluster/world-source.ts';
 import { setViewer } from '../state/selection/viewer-store.ts';
 
@@ -26,7 +26,7 @@ export function showCallsIfAny(source: WorldSource): void {
   useRunEnd.setState({ at: isRun ? source.liveAt() : null });
   const needsTools =
     isRun || (source.live.settings['cpu.request-time'] > 0 && routeNow().screen === 'first');
-  if (!needsTools || kindOf(routeNow()) !== 'cluster') return;
+  if (!needsTools || routeKindOf(routeNow()) !== 'cluster') return;
   replaceRoute({ screen: 'bench' });
   setViewer({ view: null });
 }

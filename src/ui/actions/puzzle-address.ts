@@ -4,7 +4,7 @@ import type { Done } from '../../browser/protocol/session-types.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { t } from '../../language/translate.ts';
 import { series } from '../../projections/state/format.ts';
-import { MADE_MAX } from '../../scenes/scene-link.ts';
+import { SCENE_LINK_LENGTH_MAX } from '../../scenes/scene-link.ts';
 import { puzzleNamed, PUZZLES } from '../../puzzles/built-in.ts';
 import { PUZZLE_MARK, puzzleFragment, readPuzzleLink } from '../../puzzles/puzzle-link.ts';
 import { puzzleTitle } from '../../puzzles/puzzle-words.ts';
@@ -15,8 +15,8 @@ import { navigate, oncePerVisit } from '../navigation/navigate.ts';
 import { copy, offerFileInstead } from '../platform/copy.ts';
 import { addressOf } from '../platform/public-address.ts';
 import { fetchBeside } from '../platform/read-body.ts';
-import { keepPuzzle } from '../state/library/own-puzzles.ts';
-import { offerFile } from './say-done.ts';
+import { storePuzzle } from '../state/library/custom-puzzles.ts';
+import { download } from './report-and-save.ts';
 
 export type FoundPuzzle = Read<{ readonly puzzle: Puzzle }>;
 
@@ -52,19 +52,19 @@ export const openPuzzle = (puzzle: Puzzle): void =>
   navigate({ screen: 'puzzle', source: sourceOf(puzzle) });
 
 export function openPuzzleText(text: string): Done {
-  const kept = keepPuzzle(text);
+  const kept = storePuzzle(text);
   if (kept.ok) openPuzzle(kept.puzzle);
   return kept;
 }
 
 /** A `typed` file is saved as it is, with its comments. */
 export const savePuzzle = (puzzle: Puzzle, typed?: string): void =>
-  offerFile(typed ?? writePuzzleText(puzzle), `${puzzle.id}.yaml`, 'application/yaml');
+  download(typed ?? writePuzzleText(puzzle), `${puzzle.id}.yaml`, 'application/yaml');
 
 export function copyPuzzleLink(puzzle: Puzzle): void {
   const source = sourceOf(puzzle);
   const save = (): void => savePuzzle(puzzle);
-  if (source.length > MADE_MAX)
+  if (source.length > SCENE_LINK_LENGTH_MAX)
     return offerFileInstead(t('This puzzle is too long for a link. Share it as a file.'), save);
   void copy({
     text: addressOf(print({ screen: 'puzzle', source })),

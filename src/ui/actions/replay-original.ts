@@ -3,8 +3,8 @@
 import { ORIGINAL, type Session } from '../../browser/protocol/session-types.ts';
 import { t } from '../../language/translate.ts';
 import { clusterName } from '../state/selection/cluster-name.ts';
-import { say } from './say-done.ts';
-import { withWayBack } from './way-back.ts';
+import { reportResult } from './report-and-save.ts';
+import { withReturnOffer } from './return-offer.ts';
 
 export async function replayOriginal(
   session: Session,
@@ -15,11 +15,11 @@ export async function replayOriginal(
   const line = t('replay the original recording of {cluster}', {
     cluster: clusterName(cluster.name),
   });
-  if (!read.ok) return say(line, read, '');
+  if (!read.ok) return reportResult(line, read, '');
   onOpened();
-  await withWayBack(session, async () => {
+  await withReturnOffer(session, async () => {
     const done = await session.importRecording(read.text);
-    say(line, done, t('The recording runs in its own cluster.'));
+    reportResult(line, done, t('The recording runs in its own cluster.'));
     return done;
   });
 }

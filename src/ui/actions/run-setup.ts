@@ -11,9 +11,9 @@ export async function runSetup(
   mark?: Mark,
 ): Promise<string | null> {
   const { readLine } = await import('../../lab/console/console.ts');
-  const { namesIn } = await import('../../lab/console/world-names.ts');
+  const { consoleNamesIn } = await import('../../lab/console/world-names.ts');
   for (const line of lines) {
-    const read = readLine(line, namesIn(source.live));
+    const read = readLine(line, consoleNamesIn(source.live));
     const answer =
       read.ok && read.action.type === 'command'
         ? await session.give(read.action.command, { ...mark, role: 'setup' })

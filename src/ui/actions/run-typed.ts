@@ -4,7 +4,7 @@ import { printCommand } from '../../lab/commands/print-command.ts';
 import { namesOf } from '../../lab/console/completions.ts';
 import { readLine } from '../../lab/console/console.ts';
 import { lookAlikeNote } from '../../lab/console/look-alikes.ts';
-import { otherKindNote } from '../../lab/console/meant-line.ts';
+import { otherKindNote } from '../../lab/console/suggested-line.ts';
 import { quotesNote } from '../../lab/syntax/curly-quotes.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -26,10 +26,10 @@ export async function runTyped(
 ): Promise<RunAnswer> {
   const recovery = mayAdvise('unsafe') ? recoveryIn(line, source.world) : null;
   // Untranslated: This is a console line.
-  const asked =
+  const lineToRun =
     recovery === null ? line : `${printCommand({ type: 'pd', request: recovery })} --dry-run`;
   const otherKind = otherKindNote(source.world, readLine(line, namesOf(source.world)));
-  const { answer } = await runLine(session, asked, options);
+  const { answer } = await runLine(session, lineToRun, options);
   if (recovery !== null) {
     setViewer({ recovery });
     closePalette();

@@ -4,7 +4,7 @@ import { errorText } from '../../base/assert.ts';
 import { classFile, type ClassContent } from '../../grading/class-file.ts';
 import { t } from '../../language/translate.ts';
 import { readOwnFile } from '../platform/own-files.ts';
-import { offerFile } from './say-done.ts';
+import { download } from './report-and-save.ts';
 
 export const packingFailure = (error: unknown): string =>
   t('Loom could not pack the page: {reason}. Check the network.', {
@@ -17,7 +17,7 @@ export async function saveForClass(content: ClassContent, stem: string): Promise
     const made = await classFile(content, readOwnFile);
     if (!made.ok) return made.reason;
     const name = `${stem}.html`;
-    offerFile(made.html as Uint8Array<ArrayBuffer>, name, 'text/html');
+    download(made.html as Uint8Array<ArrayBuffer>, name, 'text/html');
     return t('Saved {name}. Mail it or post it. It opens with a double-click, also offline.', {
       name,
     });

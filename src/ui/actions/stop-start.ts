@@ -1,10 +1,10 @@
 // Chooses the command for the R key, which kills the leader and then restarts it, like R in RaftScope.
 
-import { leaderOf, replicasOf } from '../../projections/topics/cluster/questions.ts';
+import { leaderOf, replicasOf } from '../../projections/topics/cluster/selectors.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
-import { statusOf } from '../state/cluster/readings.ts';
+import { nodeStatusOf } from '../state/cluster/world-queries.ts';
 
 /**
  * Returns the command for the R key. It kills the selected node, or restarts it if it is down. Without a selection, it
@@ -14,7 +14,7 @@ export function stopOrStart(world: World, region: RegionId, chosen: NodeId | nul
   if (chosen !== null) return { type: isDown(world, chosen) ? 'restart' : 'kill', node: chosen };
   const down = replicasOf(world, region)
     .map(({ store }) => store)
-    .filter((store) => statusOf(world, store) === 'down')
+    .filter((store) => nodeStatusOf(world, store) === 'down')
     .toSorted((a, b) => (world.nodes[b]?.since ?? 0) - (world.nodes[a]?.since ?? 0))[0];
   if (down !== undefined) return { type: 'restart', node: down };
   const leader = leaderOf(world, region);
@@ -22,4 +22,4 @@ export function stopOrStart(world: World, region: RegionId, chosen: NodeId | nul
 }
 
 const isDown = (world: World, node: NodeId): boolean =>
-  statusOf(world, node) === 'down' || statusOf(world, node) === 'destroyed';
+  nodeStatusOf(world, node) === 'down' || nodeStatusOf(world, node) === 'destroyed';

@@ -3,7 +3,7 @@
 
 import type { Session } from '../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
-import type { Look, Pace } from '../../lab/verbs/verb.ts';
+import type { QueryResult, Pace } from '../../lab/verbs/verb.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { asSentence } from '../../projections/topics/wording/line.ts';
 import { clock, shortClock } from '../../projections/state/format.ts';
@@ -15,13 +15,13 @@ import { openTrace } from './open-trace.ts';
 import { lookAtRows, lookInside } from './open-inside.ts';
 import { selectionCloser } from './close-selection.ts';
 import { logLine } from './command-log.ts';
-import { setViewer, showAnswer, type SaidLine } from '../state/selection/viewer-store.ts';
+import { setViewer, showAnswer, type ConsoleResult } from '../state/selection/viewer-store.ts';
 import { lengthInLetters } from '../../language/text-width.ts';
 import { routeNow } from '../navigation/navigate.ts';
 import { isOnBench } from '../navigation/route.ts';
 import { addressOf } from '../platform/public-address.ts';
 
-export { act, actAll, giveLogged } from './act.ts';
+export { act, actAll, issueLogged } from './act.ts';
 
 export interface LineOptions {
   readonly keepsSelection?: boolean;
@@ -34,14 +34,14 @@ export async function runLine(
   session: Session,
   line: string,
   { keepsSelection = false, showsAnswer = false }: LineOptions = {},
-): Promise<{ readonly said: SaidLine; readonly answer: RunAnswer }> {
+): Promise<{ readonly said: ConsoleResult; readonly answer: RunAnswer }> {
   const closeSelection = selectionCloser();
   const answered = logLine(session, line);
   const answer = await withoutSecret(line, (await session.run(line)) as RunAnswer);
-  const said = saidOf(line, answer);
+  const said = answerLineOf(line, answer);
   answered(answer, said.answer);
   if (answer.ok && answer.kind === 'command' && !keepsSelection) closeSelection(answer.command);
-  if (answer.ok && answer.kind === 'text' && answer.look !== undefined) showLook(answer.look);
+  if (answer.ok && answer.kind === 'text' && answer.look !== undefined) illustrate(answer.look);
   setViewer({ said });
   if (!showsAnswer && needsNotice(answer, said)) showAnswer(said.answer, said.refused);
   return { said, answer };
@@ -50,7 +50,7 @@ export async function runLine(
 /** The maximum length of a console answer that is shown as a notice. Longer ones appear only in the command palette. */
 const LONGEST_ANSWER = 200;
 
-function needsNotice(answer: RunAnswer, said: SaidLine): boolean {
+function needsNotice(answer: RunAnswer, said: ConsoleResult): boolean {
   if (!answer.ok) return true;
   // The command has opened a figure whose caption already gives the answer, so a notice would be redundant.
   if (answer.kind === 'text' && answer.look?.type === 'figure' && isOnBench(routeNow()))
@@ -65,12 +65,12 @@ function needsNotice(answer: RunAnswer, said: SaidLine): boolean {
 async function withoutSecret(line: string, answer: RunAnswer): Promise<RunAnswer> {
   const scene = useScene.getState();
   if (scene.live === null || !isCaseOpen(scene)) return answer;
-  const { keepSecret } = await import('./keep-secret.ts');
-  return keepSecret(line, answer, scene.live.source.world);
+  const { hideSecretRule } = await import('./hide-secret-rule.ts');
+  return hideSecretRule(line, answer, scene.live.source.world);
 }
 
 /** Opens the view that illustrates a console answer. */
-function showLook(look: Look): void {
+function illustrate(look: QueryResult): void {
   if (look.type === 'versions' && isOnBench(routeNow())) lookAtRows({ type: 'key', key: look.key });
   if (look.type === 'inside') lookInside({ store: look.store, region: look.region });
   if (look.type === 'figure' && isOnBench(routeNow()))
@@ -80,7 +80,7 @@ function showLook(look: Look): void {
   if (look.type === 'comparison') showComparison(look.comparison);
 }
 
-const saidOf = (line: string, answer: RunAnswer): SaidLine => ({
+const answerLineOf = (line: string, answer: RunAnswer): ConsoleResult => ({
   line: answer.ok && answer.kind === 'command' ? answer.line : line,
   answer: answerWords(answer),
   refused: !answer.ok,
@@ -128,7 +128,7 @@ const lookWords = ({ text, look }: Extract<RunAnswer, { kind: 'text' }>): string
   look?.type === 'help' ? text : (text.split('\n')[0] ?? '').replace(/:$/, '.');
 
 /** Runs console lines in order, and stops at the first that is refused. If all succeed, it lets time run. */
-export async function runLines(session: Session, lines: readonly string[]): Promise<void> {
+export async function runLinesAndPlay(session: Session, lines: readonly string[]): Promise<void> {
   for (const line of lines) if (!(await runLine(session, line)).answer.ok) return;
   session.play();
 }

@@ -5,11 +5,11 @@ import type { Command } from '../../sim/command.ts';
 import type { Session } from '../../browser/protocol/session-types.ts';
 import type { GivenAt } from '../../lab/histories/histories.ts';
 import { newestUndo } from '../../projections/fold/undo.ts';
-import { closeNotice, passingNotice } from '../platform/notices.ts';
+import { closeNotice, transientNotice } from '../platform/notices.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { noteDone } from './history-note.ts';
 import { isFollowing } from './playground.ts';
-import { undoStartOver } from './say-done.ts';
+import { undoStartOver } from './report-and-save.ts';
 import { runLine } from './tools.ts';
 
 /** In a playground, a program has already seen the fault, so Undo repairs it instead of erasing it. */
@@ -30,7 +30,7 @@ export async function undoAction(session: Session, given: GivenAt): Promise<void
 
 /** Runs the current notice's Undo if it has one, or else undoes the latest command or the last Start over. */
 export async function undoNewest({ session }: Live): Promise<void> {
-  const undo = passingNotice()?.undo;
+  const undo = transientNotice()?.undo;
   if (undo !== undefined) {
     closeNotice();
     return undo.run();

@@ -1,8 +1,8 @@
 // Finds the command in a recording that a “What if” question refers to.
 
 import { equalPlain } from '../../base/plain.ts';
-import { stepOf } from '../../lab/what-if/change.ts';
-import { commandMark } from '../../projections/topics/commands/all.ts';
+import { killStepOf } from '../../lab/what-if/change.ts';
+import { commandMark } from '../../projections/topics/commands/command-words.ts';
 import type { Command } from '../../sim/command.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import type { Micros } from '../../tikv/ids.ts';
@@ -18,7 +18,7 @@ export interface WhatIfSubject {
 
 /** The index of the chosen command, or else of the last fault up to that time. It is −1 if all commands are setup. */
 export function indexOf({ commands }: Recording, { at, command }: WhatIfSubject): number {
-  const wishes: ((timed: TimedCommand) => boolean)[] = [
+  const matchers: ((timed: TimedCommand) => boolean)[] = [
     (timed) => timed.at === at && equalPlain(timed.command, command),
     // A client killed at a commit step is marked at the time it dies, not when the kill was scheduled.
     ({ command: each }) =>
@@ -26,11 +26,12 @@ export function indexOf({ commands }: Recording, { at, command }: WhatIfSubject)
     // A true story knows which command it means, but not when it was issued.
     (timed) => equalPlain(timed.command, command),
     ({ command: each }) =>
-      each.type !== 'power-cut' && (commandMark(each).kind === 'fault' || stepOf(each) !== null),
+      each.type !== 'power-cut' &&
+      (commandMark(each).kind === 'fault' || killStepOf(each) !== null),
     () => true,
   ];
-  const found = wishes.map((wish) =>
-    commands.findLastIndex((each) => each.at <= at && !isSetup(each) && wish(each)),
+  const found = matchers.map((matches) =>
+    commands.findLastIndex((each) => each.at <= at && !isSetup(each) && matches(each)),
   );
   return found.find((index) => index >= 0) ?? commands.findIndex((each) => !isSetup(each));
 }

@@ -3,15 +3,15 @@
 import { isPdGroup } from '../../projections/topics/cluster/pd-group.ts';
 import type { World } from '../../projections/state/world.ts';
 import { txnLabel } from '../../projections/topics/transactions/txn-words.ts';
-import { recordsOf, type Asked } from '../../projections/topics/journal/search.ts';
+import { recordsOf, type Query } from '../../projections/topics/journal/search.ts';
 import type { WhySubject } from '../../projections/explanations/why/answer/subject.ts';
 import { why, type WhyAnswer } from '../../projections/explanations/why/why.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
-import type { WhyAbout } from '../state/selection/why-store.ts';
+import type { WhyTarget } from '../state/selection/why-store.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { regionNow } from '../state/view/use-view.ts';
 
-function subjectOf(selection: WhyAbout, world: World, region: RegionId): WhySubject {
+function subjectOf(selection: WhyTarget, world: World, region: RegionId): WhySubject {
   if (selection.via !== undefined) return { type: 'event', n: selection.via.n };
   switch (selection.type) {
     case 'node':
@@ -40,11 +40,11 @@ function subjectOf(selection: WhyAbout, world: World, region: RegionId): WhySubj
 }
 
 /** Returns the id of the selected operation, or null. Of all that `why` explains, only operations can go in the URL. */
-export const operationIn = (selection: WhyAbout): number | null =>
+export const operationIn = (selection: WhyTarget): number | null =>
   selection.type === 'operation' && selection.via === undefined ? selection.op : null;
 
 /** Builds the input for `why`: the given state of the cluster and the journal records that led to it. */
-export function askedAt({ session }: Live, world: World, now: Micros): Asked {
+export function queryAt({ session }: Live, world: World, now: Micros): Query {
   const kept = session.kept();
   const records = recordsOf(kept.slice(0, world.records - (kept[0]?.n ?? 0)));
   const violations = session.state().violations.map(({ violation }) => violation);
@@ -55,12 +55,13 @@ export function askedAt({ session }: Live, world: World, now: Micros): Asked {
  * Explains a selection. For an event or an operation, the answer uses the whole history up to the present. For anything
  * else, it describes the moment on the screen.
  */
-export function answerAbout(live: Live, selection: WhyAbout): WhyAnswer {
+export function answerAbout(live: Live, selection: WhyTarget): WhyAnswer {
   const { source } = live;
-  const isWhole = selection.via !== undefined || ['operation', 'event'].includes(selection.type);
-  const world = isWhole ? source.live : source.world;
-  const now = isWhole ? source.liveAt() : source.shownAt();
-  const asked = askedAt(live, world, now);
+  const usesFullHistory =
+    selection.via !== undefined || ['operation', 'event'].includes(selection.type);
+  const world = usesFullHistory ? source.live : source.world;
+  const now = usesFullHistory ? source.liveAt() : source.shownAt();
+  const asked = queryAt(live, world, now);
   const subject = subjectOf(selection, world, regionNow(live));
   const answer = why(asked, subject);
   if (subject.type === 'region') return joined(answer, why(asked, { ...subject, type: 'route' }));

@@ -1,10 +1,10 @@
 // The root component. Renders the current screen, or a loading or error page, in the chosen theme.
 
 import { Fragment, useEffect } from 'react';
-import { kindOf } from '../navigation/route.ts';
+import { routeKindOf } from '../navigation/route.ts';
 import { useNavigation, useRoute } from '../navigation/navigate.ts';
 import { useLanguage } from '../platform/language.ts';
-import { PhasePage } from '../panels/clusters/pages.tsx';
+import { PhasePage } from '../panels/clusters/phase-page.tsx';
 import { PageOverlays } from './page-overlays.tsx';
 import { BesideEditor, Screen, ScreenWithoutCluster, SlidesAround } from './screen.tsx';
 import { LiveContext, useSessionState, type Live } from '../state/cluster/live.ts';
@@ -13,7 +13,7 @@ import { useViewer } from '../state/selection/viewer-store.ts';
 import { Loading } from '../components/loading.tsx';
 import { Failed, screenFailed, ScreenNotLoaded } from '../panels/clusters/failed.tsx';
 import { useUpdates } from '../platform/updates.ts';
-import { useOwnPlace } from '../panels/notices/notice-bar.tsx';
+import { useOwnNoticeBar } from '../panels/notices/notice-bar.tsx';
 
 export function App({ live }: { live: Live }) {
   const theme = useViewer((viewer) => viewer.theme);
@@ -35,23 +35,23 @@ export function App({ live }: { live: Live }) {
 function WithSlides({ live }: { live: Live }) {
   const route = useRoute((now) => now.screen === 'slides' && now);
   const scene = useScene((state) => state.live);
-  if (!route) return <Drawn live={live} />;
+  if (!route) return <ActiveCluster live={live} />;
   return (
     <LiveContext value={scene ?? live}>
       <SlidesAround route={route}>
-        <Drawn live={live} />
+        <ActiveCluster live={live} />
       </SlidesAround>
     </LiveContext>
   );
 }
 
 /** Renders the open scene, or else the user's cluster. */
-function Drawn({ live }: { live: Live }) {
+function ActiveCluster({ live }: { live: Live }) {
   const scene = useScene((state) => state.live);
   const { route, visit } = useNavigation();
   const failure = useViewer((viewer) => viewer.failure);
   // The user's own cluster must not be shown while a scene's thread is still starting.
-  if (scene === null && kindOf(route) === 'scene' && failure === null) return <Starting />;
+  if (scene === null && routeKindOf(route) === 'scene' && failure === null) return <Starting />;
   return (
     <LiveContext value={scene ?? live} key={scene === null ? 'home' : visit}>
       <Loading failed={screenFailed} shows={visit}>
@@ -68,7 +68,7 @@ export function Starting() {
 
 function Stalled() {
   // Suppress the notice, which would repeat this message.
-  useOwnPlace();
+  useOwnNoticeBar();
   return <ScreenNotLoaded />;
 }
 

@@ -2,10 +2,10 @@
 
 import { useEffect, type ReactNode } from 'react';
 import { closeOutdated } from '../panels/notices/close-outdated.ts';
-import { ShareDialog } from '../panels/share/share.tsx';
+import { ShareDialog } from '../panels/share/share-button.tsx';
 import { ClusterNotices } from '../panels/notices/cluster-notices.tsx';
 import { useRoute } from '../navigation/navigate.ts';
-import { kindOf } from '../navigation/route.ts';
+import { routeKindOf } from '../navigation/route.ts';
 import { useLive } from '../state/cluster/live.ts';
 import { restoreLostFocus } from './lost-focus.ts';
 import { Spoken } from './spoken.tsx';
@@ -13,7 +13,7 @@ import { ClusterLayers } from './cluster-layers.tsx';
 
 export function AroundCluster(): ReactNode {
   const live = useLive();
-  const isPage = useRoute(kindOf) === 'page';
+  const isPage = useRoute(routeKindOf) === 'page';
   useEffect(() => closeOutdated(live), [live]);
   useEffect(() => restoreLostFocus(), []);
   return (

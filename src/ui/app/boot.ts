@@ -12,8 +12,8 @@ import { wallClock } from '../clock/wall-clock.ts';
 async function loadLanguage(): Promise<void> {
   const { language = 'en' } = document.documentElement.dataset;
   if (language === 'en') return;
-  const { speak } = await atStartup(() => import('../../browser/protocol/languages.ts'));
-  await speak(language);
+  const { switchLanguage } = await atStartup(() => import('../../browser/protocol/languages.ts'));
+  await switchLanguage(language);
 }
 
 /** Opens the session early. Resolves to null unless the page is known to open a first cluster. */

@@ -1,8 +1,8 @@
 // The dialogs and menus that can open over a running cluster. Each is mounted only while it is open.
 
 import { useEffect, type ReactNode } from 'react';
-import { fetchSoon, later } from '../components/later.ts';
-import { Loading, tellInNotice } from '../components/loading.tsx';
+import { prefetch, lazily } from '../components/lazy-component.ts';
+import { Loading, reportInNotice } from '../components/loading.tsx';
 import { closeLayer, useRoute } from '../navigation/navigate.ts';
 import { tracedIn } from '../navigation/route.ts';
 import { useLive, useLiveModel } from '../state/cluster/live.ts';
@@ -11,25 +11,25 @@ import { listenToMenus } from '../panels/action-bar/open-menu.ts';
 import { hasProgram } from '../state/cluster/program.ts';
 import { closeDialog, useDialog } from '../state/selection/dialogs.ts';
 import { setViewer, useViewer } from '../state/selection/viewer-store.ts';
-import { useRunOn } from '../actions/run-on.ts';
+import { useRunUntil } from '../actions/run-to-event.ts';
 import { SaveCluster } from '../panels/clusters/failed.tsx';
 
-const TargetMenu = later(() => import('../panels/action-bar/target-menu.tsx'), 'TargetMenu');
-const ClusterDialogs = later(
+const TargetMenu = lazily(() => import('../panels/action-bar/target-menu.tsx'), 'TargetMenu');
+const ClusterDialogs = lazily(
   () => import('../panels/clusters/cluster-dialogs.tsx'),
   'ClusterDialogs',
 );
-const LinkEditor = later(() => import('../panels/links/link-editor.tsx'), 'LinkEditor');
-const CallKeeper = later(() => import('../views/calls/program-store.ts'), 'CallKeeper');
-const RecoveryView = later(() => import('../screens/recovery/recovery-view.tsx'), 'RecoveryView');
-const RecoveryStages = later(
+const LinkEditor = lazily(() => import('../panels/links/link-editor.tsx'), 'LinkEditor');
+const CallKeeper = lazily(() => import('../views/calls/program-store.ts'), 'CallKeeper');
+const RecoveryView = lazily(() => import('../screens/recovery/recovery-view.tsx'), 'RecoveryView');
+const RecoveryStages = lazily(
   () => import('../screens/recovery/recovery-stages.tsx'),
   'RecoveryStages',
 );
-const RunUntil = later(() => import('../panels/timeline/run-until.tsx'), 'RunUntil');
-const TraceLayer = later(() => import('../panels/why/trace-panel.tsx'), 'TraceLayer');
-const WhyLayer = later(() => import('../panels/why/why-layer.tsx'), 'WhyLayer');
-const WhatIfView = later(() => import('../screens/what-if/what-if-view.tsx'), 'WhatIfView');
+const RunUntil = lazily(() => import('../panels/timeline/run-until.tsx'), 'RunUntil');
+const TraceLayer = lazily(() => import('../panels/why/trace-panel.tsx'), 'TraceLayer');
+const WhyLayer = lazily(() => import('../panels/why/why-layer.tsx'), 'WhyLayer');
+const WhatIfView = lazily(() => import('../screens/what-if/what-if-view.tsx'), 'WhatIfView');
 
 export function ClusterLayers(): ReactNode {
   const live = useLive();
@@ -43,9 +43,9 @@ export function ClusterLayers(): ReactNode {
   const isSettled = useScene(({ scene, phase }) => scene === null || phase !== 'coming');
   const hasDialog = useDialog(({ open }) => open !== null);
   const isProgram = useLiveModel(hasProgram);
-  const asksUntil = useRunOn(({ isAsking }) => isAsking);
+  const asksUntil = useRunUntil(({ isAsking }) => isAsking);
   useEffect(() => listenToMenus(live), [live]);
-  useEffect(() => fetchSoon(TargetMenu, LinkEditor), []);
+  useEffect(() => prefetch(TargetMenu, LinkEditor), []);
   return (
     <>
       {hasDialog && (
@@ -54,7 +54,7 @@ export function ClusterLayers(): ReactNode {
         </Loading>
       )}
       {asksUntil && (
-        <Loading onClose={() => useRunOn.setState({ isAsking: false })}>
+        <Loading onClose={() => useRunUntil.setState({ isAsking: false })}>
           <RunUntil />
         </Loading>
       )}
@@ -63,7 +63,7 @@ export function ClusterLayers(): ReactNode {
           {opened === 'menu' ? <TargetMenu /> : <LinkEditor />}
         </Loading>
       )}
-      <Loading failed={tellInNotice}>{isProgram && <CallKeeper />}</Loading>
+      <Loading failed={reportInNotice}>{isProgram && <CallKeeper />}</Loading>
       {recovery !== null && (
         <Loading onClose={() => setViewer({ recovery: null })}>
           <RecoveryView request={recovery} />
@@ -79,7 +79,7 @@ export function ClusterLayers(): ReactNode {
           <WhatIfView subject={whatIf} />
         </Loading>
       )}
-      <Loading failed={tellInNotice}>{hasTrace && <TraceLayer />}</Loading>
+      <Loading failed={reportInNotice}>{hasTrace && <TraceLayer />}</Loading>
       {why !== undefined && (
         <Loading onClose={() => closeLayer('why')}>
           <WhyLayer op={why} />

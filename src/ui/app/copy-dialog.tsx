@@ -3,10 +3,10 @@
 import { useEffect, useRef, useState } from 'react';
 import { paragraph, t } from '../../language/translate.ts';
 import { Button } from '../components/button.tsx';
-import { Window } from '../components/window.tsx';
+import { Modal } from '../components/modal.tsx';
 import { isEmbedded } from '../navigation/navigate.ts';
-import { useCopyDialog, writeClipboard, type Copy } from '../platform/clipboard.ts';
-import { needs } from '../platform/embedding.ts';
+import { useCopyDialog, writeClipboard, type CopyRequest } from '../platform/clipboard.ts';
+import { permissionWords } from '../platform/embedding.ts';
 import {
   addressOf,
   followPublicAddress,
@@ -24,35 +24,35 @@ export function CopyDialog() {
   useEffect(followPublicAddress, []);
   const isFileOnly = shown?.link !== undefined && linksLeadNowhere();
   return (
-    <Window
+    <Modal
       className="dialog-narrow"
       title={isFileOnly && !shown.link?.toCode ? t('Share it as a file') : (shown?.title ?? '')}
       open={shown !== null}
       onClose={close}
     >
       {shown !== null && <Content key={shown.title} {...shown} isFileOnly={isFileOnly} />}
-    </Window>
+    </Modal>
   );
 }
 
 function whyBlocked(): string {
   if (!isSecureContext) return t('Browsers allow the clipboard only over https.');
   return isEmbedded()
-    ? needs('allow="clipboard-write"')
+    ? permissionWords('allow="clipboard-write"')
     : t('The browser does not let Loom use the clipboard.');
 }
 
-interface ContentProps extends Copy {
+interface ContentProps extends CopyRequest {
   readonly copied: boolean;
   readonly isFileOnly: boolean;
 }
 
-function Content({ text: given, about, link, copied, isFileOnly }: ContentProps) {
-  const plain = link === undefined ? given : addressOf(given.replace(/^[^?#]*/, ''));
+function Content({ text: original, about, link, copied, isFileOnly }: ContentProps) {
+  const plain = link === undefined ? original : addressOf(original.replace(/^[^?#]*/, ''));
   const text = link?.toCode?.(plain) ?? plain;
   const isCode = link?.toCode !== undefined;
   const field = useRef<HTMLTextAreaElement>(null);
-  const [onClipboard, setOnClipboard] = useState(copied ? given : null);
+  const [onClipboard, setOnClipboard] = useState(copied ? original : null);
   useEffect(() => field.current?.select(), []);
   const copySelection = async () => {
     field.current?.focus();
@@ -61,7 +61,7 @@ function Content({ text: given, about, link, copied, isFileOnly }: ContentProps)
     if (document.execCommand('copy') || (await writeClipboard(text))) setOnClipboard(plain);
   };
   const notCopied =
-    onClipboard === null && plain === given
+    onClipboard === null && plain === original
       ? paragraph([t('Nothing was copied yet. Copy this by hand.'), whyBlocked()])
       : t('The address has changed, so copy this again.');
   // The advice stays at the same position in the tree, so that its field keeps focus while the user types.

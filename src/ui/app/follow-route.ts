@@ -21,7 +21,7 @@ async function open(navigation: Navigation): Promise<void> {
       return isCurrent(visit) ? followHomework(route, visit) : undefined;
     }
     case 'join': {
-      const { joinPlan } = await import('../screens/workshop/invitation.ts');
+      const { joinPlan } = await import('../screens/workshop/join-link.ts');
       return isCurrent(visit) ? joinPlan(route.plan) : undefined;
     }
     case 'work': {

@@ -2,7 +2,7 @@
 // scroll in their own elements.
 
 import { useLayoutEffect } from 'react';
-import { recall, remember } from '../platform/memory.ts';
+import { readLocal, writeLocal } from '../platform/web-storage.ts';
 import { isRecord } from '../../base/plain.ts';
 
 const KEY = 'scroll';
@@ -12,7 +12,7 @@ const VISITS_MAX = 50;
 /** Render this after the page and in the same `Loading`, so that the page exists when the effect runs. */
 export function KeepScroll({ visit }: { readonly visit: string }): null {
   useLayoutEffect(() => {
-    const stored = recall('sessionStorage', KEY)?.[visit];
+    const stored = readLocal('sessionStorage', KEY)?.[visit];
     // Elements are identified by their first class name.
     const tops = isRecord(stored) ? { ...stored } : {};
     for (const [name, top] of Object.entries(tops))
@@ -23,8 +23,8 @@ export function KeepScroll({ visit }: { readonly visit: string }): null {
       if (name !== undefined) tops[name] = target.scrollTop;
     };
     const save = (): void => {
-      const all = Object.entries({ ...recall('sessionStorage', KEY), [visit]: tops });
-      remember('sessionStorage', KEY, Object.fromEntries(all.slice(-VISITS_MAX)));
+      const all = Object.entries({ ...readLocal('sessionStorage', KEY), [visit]: tops });
+      writeLocal('sessionStorage', KEY, Object.fromEntries(all.slice(-VISITS_MAX)));
     };
     const stop = new AbortController();
     const { signal } = stop;

@@ -1,15 +1,15 @@
 // Handles keyboard shortcuts by running the matching action, unless a field has focus or a dialog is open.
 
 import { perform } from '../actions/table/action.ts';
-import { afterFirstScreen } from '../components/later.ts';
+import { afterFirstScreen } from '../components/lazy-component.ts';
 import { isFreeSpace, isInside, listenToKeys } from '../navigation/keys.ts';
 import { shortcutOf } from '../navigation/shortcut.ts';
 import { reportFailure } from '../state/selection/viewer-store.ts';
 import type { Live } from '../state/cluster/live.ts';
-import type * as tableModule from '../actions/table/table.ts';
+import type * as tableModule from '../actions/table/action-table.ts';
 import { isStalled } from '../../browser/protocol/downloads.ts';
 import { routeNow } from '../navigation/navigate.ts';
-import { kindOf } from '../navigation/route.ts';
+import { routeKindOf } from '../navigation/route.ts';
 
 /** Elements in which the arrow keys do something other than move time. */
 const MOVES_BY_ARROWS =
@@ -32,15 +32,15 @@ type Table = typeof tableModule;
 /** The first screen does not need the action table, so it is loaded afterward. */
 let table: Table | null = null;
 const fetchTable = async (): Promise<Table> =>
-  (table ??= await import('../actions/table/table.ts'));
+  (table ??= await import('../actions/table/action-table.ts'));
 
 /** Returns a shortcut's handler, or null if there is none. A key pressed before the table has loaded runs afterward. */
-function verbOf(live: Live, shortcut: string): (() => void) | null {
+function handlerOf(live: Live, shortcut: string): (() => void) | null {
   if (table === null) {
     // While loading is stalled, drop the key, or Try again would run every key pressed in the meantime.
     if (isStalled()) return null;
     fetchTable()
-      .then(() => verbOf(live, shortcut)?.())
+      .then(() => handlerOf(live, shortcut)?.())
       .catch(reportFailure);
     return null;
   }
@@ -54,8 +54,8 @@ export function listenToClusterKeys(live: Live): () => void {
   afterFirstScreen(fetchTable).catch(() => undefined);
   const stopSpace = listenToKeys('time', (event) =>
     // Space in a dialog must not start the cluster behind it.
-    isFreeSpace(event) && !isInside(event, '[role="dialog"]') && kindOf(routeNow()) !== 'page'
-      ? () => verbOf(live, 'Space')?.()
+    isFreeSpace(event) && !isInside(event, '[role="dialog"]') && routeKindOf(routeNow()) !== 'page'
+      ? () => handlerOf(live, 'Space')?.()
       : null,
   );
   const stop = listenToKeys('cluster', (event) => {
@@ -63,7 +63,7 @@ export function listenToClusterKeys(live: Live): () => void {
     if (shortcut === null) return null;
     // Alt plus a number switches the view even while a field has focus.
     const isFree = event.altKey || !(event.defaultPrevented || isTaken(event.target, event.key));
-    return isFree ? verbOf(live, shortcut) : null;
+    return isFree ? handlerOf(live, shortcut) : null;
   });
   return () => {
     stop();

@@ -19,9 +19,9 @@ import { followRoute } from './follow-route.ts';
 import { drawClusters } from '../actions/lesson/scene-threads.ts';
 import { isInTraffic, isOnBench } from '../navigation/route.ts';
 import { App, Starting } from './app.tsx';
-import { keepPins } from '../state/view/pins.ts';
-import { holdLaterParts } from '../components/later.ts';
-import { loadSoonParts } from '../components/soon.ts';
+import { persistPins } from '../state/view/pins.ts';
+import { holdLazyParts } from '../components/lazy-component.ts';
+import { loadDeferredParts } from '../components/deferred.ts';
 import { hasEarlyScreen, removeEarlyScreen } from '../screens/first-visit/early/early-state.ts';
 import { takeOver } from '../screens/first-visit/early/take-over.ts';
 import type { Live } from '../state/cluster/live.ts';
@@ -30,15 +30,15 @@ import { checkEmbedding } from '../platform/embedding.ts';
 import { followLanguage } from '../platform/language.ts';
 import { showNotice } from '../platform/notices.ts';
 import { persistOnUse } from '../platform/persistence.ts';
-import { holdWhileLooking } from '../actions/playground.ts';
+import { holdWhileInPast } from '../actions/playground.ts';
 import { PageOverlays } from './page-overlays.tsx';
 import { actingInPast } from '../actions/act-in-past.ts';
 import { endWhenCached } from '../platform/page-cache.ts';
-import { keepClock, keepView, trafficWish } from '../state/view/page-memory.ts';
+import { persistClock, persistView, trafficOptions } from '../state/view/page-memory.ts';
 import { followLinks, linkToOpen } from './page-link.ts';
 import { useUpdates, watchForUpdates } from '../platform/updates.ts';
 import { WorldSource } from '../state/cluster/world-source.ts';
-import { followStaged } from '../state/lesson/staged.ts';
+import { followStaged } from '../state/lesson/staged-commands.ts';
 import { CannotStart } from '../panels/clusters/failed.tsx';
 import { settledOrStalled, tryOnce } from '../../browser/protocol/downloads.ts';
 import { followStalls } from './stalled-notice.ts';
@@ -56,7 +56,7 @@ declare global {
 }
 
 /** The font scale, from 1 to 2, set by a query such as `?type=1.25`. */
-const typeOf = (query: URLSearchParams): number =>
+const fontScaleOf = (query: URLSearchParams): number =>
   Math.min(2, Math.max(1, Number(query.get('type') ?? 1) || 1));
 
 /** A playground page always opens live and is not cached offline, because it must match its server's build. */
@@ -66,14 +66,14 @@ type HeadStart = Promise<OpenedSession | null>;
 
 async function openPage(headStart: HeadStart): Promise<Session> {
   const query = new URLSearchParams(pageSearch());
-  if (query.has('type')) enlargeType(typeOf(query));
+  if (query.has('type')) enlargeType(fontScaleOf(query));
   if (query.has('still')) {
     const { waitForStaticPage } = await import('./static-page.ts');
     return waitForStaticPage();
   }
   // All packages on a learning platform share one origin, and would compete for the stored cluster.
   const search = isPackaged() ? '?storage=memory' : pageSearch();
-  const traffic = isInTraffic(routeNow()) && !isPlayground() ? trafficWish() : undefined;
+  const traffic = isInTraffic(routeNow()) && !isPlayground() ? trafficOptions() : undefined;
   const filled = clusterScreen().screen === 'first' || traffic !== undefined;
   const { session, showLab, end } =
     (await headStart) ?? (await openSession(search, linkToOpen(), { filled, traffic }));
@@ -82,12 +82,12 @@ async function openPage(headStart: HeadStart): Promise<Session> {
   return session;
 }
 
-let common: Promise<unknown> | undefined;
+let sharedCode: Promise<unknown> | undefined;
 /** Every screen except the early one waits for these. If a download fails, only the styles are awaited. */
 const loadCommon = (): Promise<unknown> =>
-  (common ??= Promise.all([
+  (sharedCode ??= Promise.all([
     import('../styles.ts'),
-    settledOrStalled(loadSoonParts().catch(reportFailure)),
+    settledOrStalled(loadDeferredParts().catch(reportFailure)),
   ]));
 
 /** A page that animates on a slow machine may never be idle. */
@@ -100,7 +100,7 @@ const idle = (): Promise<void> =>
 async function draw(live: Live, render: () => void): Promise<void> {
   if (hasEarlyScreen()) {
     const complete = takeOver(live, render).then(idle).then(loadCommon);
-    holdLaterParts(complete);
+    holdLazyParts(complete);
     await complete;
   } else {
     await loadCommon();
@@ -131,13 +131,13 @@ async function start(root: Root, headStart: HeadStart): Promise<void> {
     if (isOnBench(routeNow()))
       tryOnce(() => import('../screens/workbench/bench.tsx')).catch(() => undefined);
     const session = await openPage(headStart);
-    if (!isPlayground()) keepClock(session);
+    if (!isPlayground()) persistClock(session);
     const source = new WorldSource(session);
     const live = { session: actingInPast(persistOnUse(session), source), source };
-    holdWhileLooking(session, source);
-    keepPins(session);
+    holdWhileInPast(session, source);
+    persistPins(session);
     followStaged(session);
-    keepView(session);
+    persistView(session);
     drawClusters({ session, source });
     followViews(session);
     followLinks(session, source);
@@ -152,7 +152,7 @@ async function start(root: Root, headStart: HeadStart): Promise<void> {
     });
     session.loadRest();
     if (!isPackaged() && !isPlayground() && !window.loomOnDemand)
-      void import('../platform/offline.ts').then(({ keepPage }) => keepPage());
+      void import('../platform/offline.ts').then(({ cacheForOffline }) => cacheForOffline());
     const { route, by } = useNavigation.getState();
     if (route.screen === 'bank' && by === 'address')
       void import('../actions/open-bank.ts').then((bank) => bank.openBankAddress(live));

@@ -13,7 +13,7 @@ export function linkToOpen(): string {
   return route.screen === 'first' || route.screen === 'bench' ? (route.moment ?? '') : '';
 }
 
-function takeOut(): void {
+function removeLink(): void {
   const route = routeNow();
   if (route.screen === 'first' || route.screen === 'bench')
     replaceRoute({ ...route, moment: undefined });
@@ -28,13 +28,13 @@ export function followLinks(session: Session, source: WorldSource): void {
     );
   };
   if (linkToOpen() !== '') whenRunning(session, arrive);
-  takeOut();
+  removeLink();
   useNavigation.subscribe(() => {
     const link = linkToOpen();
     if (link === '') return;
-    takeOut();
-    void import('../actions/way-back.ts')
-      .then(({ withWayBack }) => withWayBack(session, () => session.openLink(link)))
+    removeLink();
+    void import('../actions/return-offer.ts')
+      .then(({ withReturnOffer }) => withReturnOffer(session, () => session.openLink(link)))
       .then(({ ok }) => ok && arrive());
   });
 }

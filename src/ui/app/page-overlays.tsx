@@ -2,14 +2,14 @@
 
 import type { Session } from '../../browser/protocol/session-types.ts';
 import { PageNotices } from '../panels/notices/notice-bar.tsx';
-import { soon } from '../components/soon.ts';
+import { deferred } from '../components/deferred.ts';
 import { Loading } from '../components/loading.tsx';
 
-const StorageNotices = soon(
+const StorageNotices = deferred(
   () => import('../panels/notices/storage-notices.tsx'),
   'StorageNotices',
 );
-const CopyDialog = soon(() => import('./copy-dialog.tsx'), 'CopyDialog');
+const CopyDialog = deferred(() => import('./copy-dialog.tsx'), 'CopyDialog');
 
 export const PageOverlays = ({ session }: { readonly session?: Session }) => (
   <>

@@ -2,8 +2,8 @@
 
 import { useEffect, useLayoutEffect, type ReactNode } from 'react';
 import { t } from '../../language/translate.ts';
-import { fetchSoon, later } from '../components/later.ts';
-import { soon } from '../components/soon.ts';
+import { prefetch, lazily } from '../components/lazy-component.ts';
+import { deferred } from '../components/deferred.ts';
 import { useScreenKind } from '../components/use-size.ts';
 import { LearnScreen } from '../screens/lesson-frame/learn-screen.tsx';
 import {
@@ -11,7 +11,7 @@ import {
   isExercise,
   isExperimentTask,
   isPuzzleTask,
-  kindOf,
+  routeKindOf,
   type Route,
   type RouteTo,
   type TeachersPage,
@@ -22,44 +22,54 @@ import { listenToClusterKeys } from './keys.ts';
 import { useLive } from '../state/cluster/live.ts';
 import { useScene } from '../state/lesson/scene-store.ts';
 import { PaletteHost } from './palette/palette-host.tsx';
-import { leaveOut, Loading } from '../components/loading.tsx';
+import { renderNothing, Loading } from '../components/loading.tsx';
 import { screenFailed } from '../panels/clusters/failed.tsx';
 
-const AroundCluster = soon(() => import('./around-cluster.tsx'), 'AroundCluster');
+const AroundCluster = deferred(() => import('./around-cluster.tsx'), 'AroundCluster');
 
-const StageTerms = later(() => import('../panels/glossary/terms.tsx'), 'StageTerms');
-const Road = later(() => import('../screens/course/road.tsx'), 'Road');
-const ForOperators = later(() => import('../screens/course/for-operators.tsx'), 'ForOperators');
-const ForTeachers = later(() => import('../screens/teachers/for-teachers.tsx'), 'ForTeachers');
-const Bench = later(() => import('../screens/workbench/bench.tsx'), 'Bench');
-const ClassLinks = later(() => import('../screens/teachers/class-links.tsx'), 'ClassLinks');
-const LessonEditor = later(() => import('../screens/authoring/lesson-editor.tsx'), 'LessonEditor', {
-  prefetch: false,
-});
-const RunSheet = later(() => import('../screens/teachers/run-sheet.tsx'), 'RunSheet');
-const Handouts = later(() => import('../screens/handouts/handouts.tsx'), 'Handouts');
-const Assignments = later(() => import('../screens/gradebook/assignments.tsx'), 'Assignments');
-const Gradebook = later(() => import('../screens/gradebook/gradebook-screen.tsx'), 'Gradebook');
-const Homework = later(() => import('../screens/homework/homework-screen.tsx'), 'HomeworkScreen');
-const HelpDialog = later(() => import('./help/help-dialog.tsx'), 'HelpDialog');
-const Palette = later(() => import('./palette/palette.tsx'), 'Palette');
-const Present = later(() => import('../screens/present/present.tsx'), 'Present');
-const Workshop = later(() => import('../screens/workshop/workshop.tsx'), 'Workshop');
-const RulePage = later(() => import('../screens/exercises/rule-page.tsx'), 'RulePage');
-const ExperimentPage = later(
+const StageTerms = lazily(() => import('../panels/glossary/term-popover.tsx'), 'StageTerms');
+const Road = lazily(() => import('../screens/course/road.tsx'), 'Road');
+const ForOperators = lazily(() => import('../screens/course/for-operators.tsx'), 'ForOperators');
+const ForTeachers = lazily(() => import('../screens/teachers/for-teachers.tsx'), 'ForTeachers');
+const Bench = lazily(() => import('../screens/workbench/bench.tsx'), 'Bench');
+const ClassLinks = lazily(() => import('../screens/teachers/class-links.tsx'), 'ClassLinks');
+const LessonEditor = lazily(
+  () => import('../screens/authoring/lesson-editor.tsx'),
+  'LessonEditor',
+  {
+    prefetch: false,
+  },
+);
+const RunSheet = lazily(() => import('../screens/teachers/run-sheet.tsx'), 'RunSheet');
+const Handouts = lazily(() => import('../screens/handouts/handouts.tsx'), 'Handouts');
+const Assignments = lazily(() => import('../screens/gradebook/assignments.tsx'), 'Assignments');
+const Gradebook = lazily(() => import('../screens/gradebook/gradebook-screen.tsx'), 'Gradebook');
+const Homework = lazily(() => import('../screens/homework/homework-screen.tsx'), 'HomeworkScreen');
+const HelpDialog = lazily(() => import('./help/help-dialog.tsx'), 'HelpDialog');
+const Palette = lazily(() => import('./palette/palette.tsx'), 'Palette');
+const Present = lazily(() => import('../screens/present/present.tsx'), 'Present');
+const Workshop = lazily(() => import('../screens/workshop/workshop.tsx'), 'Workshop');
+const RulePage = lazily(() => import('../screens/exercises/rule-page.tsx'), 'RulePage');
+const ExperimentPage = lazily(
   () => import('../screens/experiments/experiment-page.tsx'),
   'ExperimentPage',
 );
-const ScheduleScreen = later(
+const ScheduleScreen = lazily(
   () => import('../screens/schedule/schedule-screen.tsx'),
   'ScheduleScreen',
 );
-const PuzzlePage = later(() => import('../screens/puzzle/puzzle-page.tsx'), 'PuzzlePage');
-const RuleTask = later(() => import('../screens/homework/rule-task.tsx'), 'RuleTask');
-const PuzzleTask = later(() => import('../screens/homework/puzzle-task.tsx'), 'PuzzleTaskScreen');
-const OddsScreen = later(() => import('../screens/experiments/odds/odds-screen.tsx'), 'OddsScreen');
-const ExperimentTask = later(
-  () => import('../screens/homework/experiment-task.tsx'),
+const PuzzlePage = lazily(() => import('../screens/puzzle/puzzle-page.tsx'), 'PuzzlePage');
+const RuleTask = lazily(() => import('../screens/homework/rule-task.tsx'), 'RuleTask');
+const PuzzleTask = lazily(
+  () => import('../screens/homework/puzzle-task-screen.tsx'),
+  'PuzzleTaskScreen',
+);
+const OddsScreen = lazily(
+  () => import('../screens/experiments/odds/odds-screen.tsx'),
+  'OddsScreen',
+);
+const ExperimentTask = lazily(
+  () => import('../screens/homework/experiment-task-screen.tsx'),
   'ExperimentTask',
 );
 
@@ -74,11 +84,11 @@ function useLayoutMark(): void {
 export function Screen() {
   const live = useLive();
   useEffect(() => listenToClusterKeys(live), [live]);
-  useEffect(() => fetchSoon(HelpDialog), []);
+  useEffect(() => prefetch(HelpDialog), []);
   useLayoutMark();
   return (
     <>
-      <Loading failed={leaveOut}>
+      <Loading failed={renderNothing}>
         <StageTerms />
       </Loading>
       <WholeScreen>
@@ -192,7 +202,7 @@ export function BesideEditor({ children }: { children: ReactNode }) {
 
 /** The screen while the user's cluster cannot run, as in a second tab. `children` explains why. */
 export function ScreenWithoutCluster({ children }: { children: ReactNode }) {
-  const isPage = useRoute(kindOf) === 'page';
+  const isPage = useRoute(routeKindOf) === 'page';
   useLayoutMark();
   return (
     <>
@@ -211,7 +221,7 @@ export function SlidesAround({
   route: RouteTo<'slides'>;
   children: ReactNode;
 }) {
-  useEffect(() => fetchSoon(Present), []);
+  useEffect(() => prefetch(Present), []);
   useLayoutMark();
   return (
     <WholeScreen>
@@ -223,7 +233,7 @@ export function SlidesAround({
 function Frame() {
   const route = useRoute((now) => now);
   const challenge = useScene((state) => (state.scene?.challenge ?? null) !== null);
-  if (kindOf(route) === 'page') return <Page />;
+  if (routeKindOf(route) === 'page') return <Page />;
   if (route.present === true && !challenge) return <Present />;
   if (isOnBench(route)) return <Bench palette={<Palette />} />;
   return <LearnScreen />;

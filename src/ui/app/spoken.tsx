@@ -2,10 +2,10 @@
 // second.
 
 import { memo, useEffect, useEffectEvent, useState } from 'react';
-import { transactionsInSight } from '../../projections/topics/transactions/in-sight.ts';
+import { visibleTransactions } from '../../projections/topics/transactions/visible-txns.ts';
 import type { World } from '../../projections/state/world.ts';
 import { isBackground, isHeartbeat } from '../../projections/topics/network/message-kind.ts';
-import { doomWords } from '../../projections/topics/network/loss-words.ts';
+import { pendingLossWords } from '../../projections/topics/network/loss-words.ts';
 import { nodeName } from '../../projections/state/format.ts';
 import { messageLabel } from '../../projections/topics/network/message-label.ts';
 import { regionStatus } from '../../projections/topics/status/region-status.ts';
@@ -18,7 +18,7 @@ import {
   storeLines,
 } from '../../projections/pictures/cluster/picture-text.ts';
 import { useLive, useModel, useSessionState } from '../state/cluster/live.ts';
-import { useInScene, useVisitorActs } from '../state/lesson/scene-store.ts';
+import { useInScene, useIsUserActing } from '../state/lesson/scene-store.ts';
 import { useNarration } from '../state/view/use-narration.ts';
 import { useViewer } from '../state/selection/viewer-store.ts';
 import { useRoute } from '../navigation/navigate.ts';
@@ -27,14 +27,14 @@ import { paragraph, t } from '../../language/translate.ts';
 import { txnStateWords } from '../../projections/topics/transactions/progress-words.ts';
 import { every } from '../clock/timers.ts';
 
-function tell(world: World, _now: Micros, region: RegionId) {
+function describeCluster(world: World, _now: Micros, region: RegionId) {
   const overview = overviewOf(world, world.at, region);
   // Leave out text that changes constantly, such as the clock. A screen reader would never finish reading it.
   return {
     moment: statusLabel(regionStatus(world, region)),
     stores: storeLines(world, overview, region),
     others: actorLines(overview),
-    transactions: transactionsInSight(world, world.at)
+    transactions: visibleTransactions(world, world.at)
       .slice(0, 6)
       .map((txn) =>
         t('Transaction {name} of {client}: {state}', {
@@ -55,38 +55,40 @@ function inFlight(world: World, now: Micros): string[] {
   for (const flight of world.flights) {
     if (listed.length === MOST_MESSAGES) break;
     if (isHeartbeat(flight.kind) || isBackground(flight.message) || flight.sentAt > now) continue;
-    const doom = doomWords(flight);
+    const loss = pendingLossWords(flight);
     const message = t('{label}, {from} to {to}{isHeld, select, true {, held} other {}}', {
       label: messageLabel(flight.message),
       from: nodeName(flight.from),
       to: nodeName(flight.to),
       isHeld: flight.heldAt !== null,
     });
-    listed.push(doom === null ? message : t('{message}, {doom}', { message, doom }));
+    listed.push(loss === null ? message : t('{message}, {doom}', { message, doom: loss }));
   }
   return listed;
 }
 
 export const Spoken = memo(function Spoken() {
-  const told = useModel(tell);
+  const description = useModel(describeCluster);
   const isInScene = useInScene();
-  const isVisitors = useVisitorActs();
+  const userActs = useIsUserActing();
   // Skip the headline on the first screen, in presentation mode and during a lesson's script. Each of those announces
   // its own text to screen readers.
   const hasHeadline = useRoute((route) => !route.present && (isInScene || isOnBench(route)));
-  const isAnnouncing = hasHeadline && isVisitors;
+  const isAnnouncing = hasHeadline && userActs;
   return (
     <section className="unseen" aria-label={t('The cluster in words')}>
       <h2>{t('The cluster in words')}</h2>
-      <p>{told.moment}</p>
-      <ul aria-label={t('Stores')}>{items(told.stores)}</ul>
-      <ul aria-label={t('Clients and placement driver')}>{items(told.others)}</ul>
-      {told.transactions.length > 0 && (
-        <ul aria-label={t('Transactions')}>{items(told.transactions)}</ul>
+      <p>{description.moment}</p>
+      <ul aria-label={t('Stores')}>{items(description.stores)}</ul>
+      <ul aria-label={t('Clients and placement driver')}>{items(description.others)}</ul>
+      {description.transactions.length > 0 && (
+        <ul aria-label={t('Transactions')}>{items(description.transactions)}</ul>
       )}
       {/* One broken link seldom changes the headline, so nothing else would announce it. */}
       <div aria-live={isAnnouncing ? 'polite' : undefined}>
-        {told.links.length > 0 && <ul aria-label={t('Links')}>{items(told.links)}</ul>}
+        {description.links.length > 0 && (
+          <ul aria-label={t('Links')}>{items(description.links)}</ul>
+        )}
       </div>
       <Messages />
       <SpokenSelection />

@@ -5,14 +5,14 @@
 
 import { PageSession } from '../../browser/page/page-session.ts';
 import {
-  answersOfEnded,
+  crashFallbacks,
   STARTING,
   type ConductorCalls,
-  type News,
+  type ConductorEvent,
 } from '../../browser/protocol/protocol.ts';
 import { connect, type Port } from '../../browser/protocol/rpc.ts';
 import type { Session, SessionState } from '../../browser/protocol/session-types.ts';
-import { recordsUntil } from '../../projections/fold/past.ts';
+import { recordsUntil } from '../../projections/fold/world-history.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros } from '../../tikv/ids.ts';
 
@@ -42,29 +42,29 @@ export function staticSession({ records, at, state, runs = false }: StaticPage):
   const rows =
     shown.cluster === null ? [] : [{ ...shown.cluster, bytes: 4200, open: 'no', histories: [] }];
   const answers: Readonly<Record<string, unknown>> = {
-    ...answersOfEnded('This is a still picture: nothing moves here.'),
+    ...crashFallbacks('This is a still picture: nothing moves here.'),
     list: { clusters: rows, usage: null, quota: null },
     dump: '{}',
     export: '{}',
   };
   const listeners: ((event: MessageEvent) => void)[] = [];
-  const tell = (data: unknown) => {
+  const send = (data: unknown) => {
     for (const listener of listeners) listener({ data } as MessageEvent);
   };
-  let told = 0;
+  let sent = 0;
   let reached = at;
-  const tellUntil = (instant: Micros) => {
-    const batch = records.slice(told, runs ? recordsUntil(records, instant) : records.length);
-    told += batch.length;
+  const sendUntil = (instant: Micros) => {
+    const batch = records.slice(sent, runs ? recordsUntil(records, instant) : records.length);
+    sent += batch.length;
     reached = instant;
-    tell({ news: 'records', batch, reached } satisfies News);
+    send({ news: 'records', batch, reached } satisfies ConductorEvent);
   };
   const port: Port = {
     addEventListener: (_, listener) => void listeners.push(listener),
     postMessage(message) {
       const { call, id, args } = message as { call: string; id: number; args: [{ by: Micros }] };
-      if (call === 'pump') tellUntil(reached + args[0].by);
-      tell({ answer: id, value: answers[call] });
+      if (call === 'pump') sendUntil(reached + args[0].by);
+      send({ answer: id, value: answers[call] });
     },
   };
   const session = new PageSession(connect<ConductorCalls>(port));
@@ -72,8 +72,8 @@ export function staticSession({ records, at, state, runs = false }: StaticPage):
   session.setSpeed(shown.speed);
   session.setAutoPace(shown.autoPace);
   if (!runs) session.stop();
-  tell({ news: 'state', state: shown } satisfies News);
-  tellUntil(at);
+  send({ news: 'state', state: shown } satisfies ConductorEvent);
+  sendUntil(at);
   return Object.assign(session, { state: () => shown });
 }
 

@@ -41,7 +41,7 @@ async function nameOf(route: Route): Promise<string | null> {
       return scene && (await import('../../scenes/scene-words.ts')).sceneTitle(scene);
     }
     case 'rule':
-      return (await import('../state/library/own-exercises.ts')).exerciseTitle(route.name);
+      return (await import('../state/library/custom-exercises.ts')).exerciseTitle(route.name);
     case 'experiment': {
       const { experimentAt } = await import('../actions/lesson/experiment-address.ts');
       const found = await experimentAt(route.source);

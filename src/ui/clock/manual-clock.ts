@@ -1,8 +1,8 @@
 // A clock that is advanced manually. Video recording advances it one frame at a time, however long each takes to draw.
 
-import type { Clock } from './wall-clock.ts';
+import type { PageClock } from './wall-clock.ts';
 
-export interface ManualClock extends Clock {
+export interface ManualClock extends PageClock {
   /** Runs the timers that become due, each at its own time. */
   advance(ms: number): void;
 }
@@ -13,7 +13,7 @@ interface Timer {
 }
 
 /** Takes its frames from `real`, and starts at that clock's time, so that running animations do not jump. */
-export function manualClock(real: Clock): ManualClock {
+export function manualClock(real: PageClock): ManualClock {
   let now = Math.ceil(real.now());
   const origin = real.date() - now;
   const timers = new Set<Timer>();

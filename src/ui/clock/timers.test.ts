@@ -1,7 +1,15 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { pendingWork } from '../../browser/protocol/pending-work.ts';
 import { manualClock, type ManualClock } from './manual-clock.ts';
-import { every, hurryPostponed, inNextTask, poll, pollNow, postpone, throttled } from './timers.ts';
+import {
+  every,
+  expeditePostponed,
+  inNextTask,
+  poll,
+  pollNow,
+  postpone,
+  throttled,
+} from './timers.ts';
 import { replaceClock, wallClock } from './wall-clock.ts';
 
 let clock: ManualClock;
@@ -28,19 +36,19 @@ test('postponed work that is hurried is pending, and runs once', async () => {
   const run = vi.fn();
   const canceled = vi.fn();
   // Other test files share this process, and may have left work behind.
-  hurryPostponed();
+  expeditePostponed();
   const others = pendingTasks();
   postpone(500, run);
   const cancel = postpone(500, canceled);
   expect(pendingTasks()).toBe(others);
-  hurryPostponed();
+  expeditePostponed();
   expect(pendingTasks()).toBe(others + 2);
   cancel();
   expect(pendingTasks()).toBe(others + 1);
   await nextTask();
   expect(run).toHaveBeenCalledOnce();
   clock.advance(500);
-  hurryPostponed();
+  expeditePostponed();
   await nextTask();
   expect(run).toHaveBeenCalledOnce();
   expect(canceled).not.toHaveBeenCalled();

@@ -17,17 +17,17 @@ export function every(ms: number, run: () => void): Cancel {
 const polls = new Set<() => void>();
 
 /** Like `every`, for code that polls the DOM. The page settles only after the poll has seen the last change. */
-export function poll(ms: number, look: () => void): Cancel {
-  const stop = every(ms, look);
-  polls.add(look);
+export function poll(ms: number, check: () => void): Cancel {
+  const stop = every(ms, check);
+  polls.add(check);
   return () => {
-    polls.delete(look);
+    polls.delete(check);
     stop();
   };
 }
 
 export function pollNow(): void {
-  for (const look of polls) look();
+  for (const check of polls) check();
 }
 
 /** Continues an action after the tasks that are already waiting. Until then, it is pending work. */
@@ -44,29 +44,29 @@ export function inNextTask(run: () => void): Cancel {
 }
 
 /** Each function here ends the delay of one piece of postponed work. */
-const hurries = new Set<() => void>();
+const expediters = new Set<() => void>();
 
 /** Delays work that must eventually happen, usually to save effort. `settled` cuts the delay short. */
 export function postpone(ms: number, run: () => void): Cancel {
   let cancelTimer = wallClock.after(ms, () => {
-    hurries.delete(hurry);
+    expediters.delete(expedite);
     run();
   });
   const cancel = (): void => {
-    hurries.delete(hurry);
+    expediters.delete(expedite);
     cancelTimer();
   };
-  const hurry = (): void => {
+  const expedite = (): void => {
     cancel();
     cancelTimer = inNextTask(run);
   };
-  hurries.add(hurry);
+  expediters.add(expedite);
   return cancel;
 }
 
 /** Turns all postponed work into pending work. */
-export function hurryPostponed(): void {
-  for (const hurry of hurries) hurry();
+export function expeditePostponed(): void {
+  for (const expedite of expediters) expedite();
 }
 
 export interface Throttled {

@@ -3,7 +3,7 @@
 
 export type Cancel = () => void;
 
-export interface Clock {
+export interface PageClock {
   /** In milliseconds since the page was opened. */
   now(): number;
   /** In milliseconds since 1970. */
@@ -15,7 +15,7 @@ export interface Clock {
 }
 
 /** Uses the browser's timers until it is replaced. */
-export let wallClock: Clock = {
+export let wallClock: PageClock = {
   now: () => performance.now(),
   date: () => Date.now(),
   after(ms, run) {
@@ -34,6 +34,6 @@ export let wallClock: Clock = {
 };
 
 /** Timers that are already set stay on the clock that set them. */
-export function replaceClock(clock: Clock): void {
+export function replaceClock(clock: PageClock): void {
   wallClock = clock;
 }

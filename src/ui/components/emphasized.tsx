@@ -1,6 +1,6 @@
 // Renders a message, with its `<strong>` parts in bold.
 
-import type { Part } from '../../language/translate.ts';
+import type { TextPart } from '../../language/translate.ts';
 
-export const Emphasized = ({ parts }: { readonly parts: readonly Part[] }) =>
+export const Emphasized = ({ parts }: { readonly parts: readonly TextPart[] }) =>
   parts.map(({ text, tone }, i) => (tone === 'strong' ? <b key={i}>{text}</b> : text));

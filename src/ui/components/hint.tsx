@@ -1,5 +1,5 @@
 // Adds a tooltip to a control. The tooltip library is deferred, so that the first screen does not wait for it.
 
-import { soon } from './soon.ts';
+import { deferred } from './deferred.ts';
 
-export const Hint = soon(() => import('./tooltip.tsx'), 'WithTooltip');
+export const Hint = deferred(() => import('./tooltip.tsx'), 'WithTooltip');

@@ -3,11 +3,11 @@
 
 import { Component, Suspense, useEffect, useLayoutEffect, type ReactNode } from 'react';
 import { retryDownloads, stall } from '../../browser/protocol/downloads.ts';
-import { forgetFailedParts } from './later.ts';
-import { PartFailed, type Place } from './part-failed.tsx';
+import { forgetFailedParts } from './lazy-component.ts';
+import { PartFailed, type PartSlot } from './part-failed.tsx';
 import { beginWork } from '../../browser/protocol/pending-work.ts';
 
-interface Props extends Place {
+interface Props extends PartSlot {
   readonly children: ReactNode;
   /** Identifies the content. When it changes, any failure is cleared. */
   readonly shows?: unknown;
@@ -22,16 +22,16 @@ interface State {
   readonly caught: { readonly error: unknown } | null;
 }
 
-const failedPlaces = new Set<Loading>();
+const failedBoundaries = new Set<Loading>();
 
 /** Parts share their files, so this retries everything that has failed. */
 export function tryAgain(): void {
   retryDownloads();
-  for (const place of failedPlaces) place.reset();
+  for (const place of failedBoundaries) place.reset();
 }
 
 /** A `failed` handler for an optional part that the user did not ask for. */
-export const leaveOut = (): null => null;
+export const renderNothing = (): null => null;
 
 function Stall(): null {
   useEffect(() => stall(tryAgain), []);
@@ -39,7 +39,7 @@ function Stall(): null {
 }
 
 /** A `failed` handler for a part that has no area of its own on screen. */
-export const tellInNotice = (): ReactNode => <Stall />;
+export const reportInNotice = (): ReactNode => <Stall />;
 
 /** React may keep a fallback for some time after the code has arrived, so counting the import is not enough. */
 function Pending({ children }: { readonly children: ReactNode }): ReactNode {
@@ -55,7 +55,7 @@ export class Loading extends Component<Props, State> {
   }
 
   override componentDidCatch(): void {
-    failedPlaces.add(this);
+    failedBoundaries.add(this);
   }
 
   override componentDidUpdate({ shows }: Props, { caught }: State): void {
@@ -63,11 +63,11 @@ export class Loading extends Component<Props, State> {
   }
 
   override componentWillUnmount(): void {
-    if (failedPlaces.delete(this)) forgetFailedParts();
+    if (failedBoundaries.delete(this)) forgetFailedParts();
   }
 
   reset(): void {
-    failedPlaces.delete(this);
+    failedBoundaries.delete(this);
     forgetFailedParts();
     this.setState({ caught: null });
   }

@@ -2,11 +2,18 @@ import { describe, expect, test } from 'vitest';
 import { listRecord, newEventList } from '../../projections/explanations/events/event-list.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { newWorld } from '../../projections/state/world.ts';
-import { lineText, type Line } from '../../projections/topics/wording/line.ts';
+import { lineText, type ListLine } from '../../projections/topics/wording/line.ts';
 import { recorded } from '../../testing/harness/drivers/lab-of.ts';
-import { columnsOf, EVERYTHING, filtered, marksOf, regionBefore, rowsInView } from './log-rows.ts';
+import {
+  logColumnsOf,
+  EVERYTHING,
+  filtered,
+  marksOf,
+  regionBefore,
+  rowsInView,
+} from './log-rows.ts';
 
-const line = (n: number, rest: Partial<Line> = {}): Line => ({
+const line = (n: number, rest: Partial<ListLine> = {}): ListLine => ({
   n,
   lastN: n,
   at: n * 1000,
@@ -52,7 +59,7 @@ describe('the event log', () => {
   });
 
   test('stores, then PD, then clients', () => {
-    expect(columnsOf(['c1', 'pd1', 's10', 's2'])).toEqual(['s2', 's10', 'pd1', 'c1']);
+    expect(logColumnsOf(['c1', 'pd1', 's10', 's2'])).toEqual(['s2', 's10', 'pd1', 'c1']);
   });
 
   test('who acts, and whom it is about', () => {

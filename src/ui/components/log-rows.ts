@@ -1,11 +1,11 @@
 // Computes the event log's layout: which lines pass the filter, which nodes get a column, and where each row's marks go.
 
-import { lineText, type Family, type Line } from '../../projections/topics/wording/line.ts';
+import { lineText, type LineFamily, type ListLine } from '../../projections/topics/wording/line.ts';
 import { nodeRank, type NodeId, type RegionId } from '../../tikv/ids.ts';
 
 export interface LogFilter {
   /** The event families to show, or null for all. */
-  readonly families: readonly Family[] | null;
+  readonly families: readonly LineFamily[] | null;
   /** The node to show, or null for all. */
   readonly node: NodeId | null;
   readonly region: RegionId | null;
@@ -19,14 +19,17 @@ const isEverything = ({ families, node, region, text }: LogFilter): boolean =>
   families === null && node === null && region === null && text.trim() === '';
 
 /** A client's line belongs to no single Region, so it passes for each one that its operation needs. */
-function regionTest(lines: readonly Line[], region: RegionId | null): (line: Line) => boolean {
+function regionTest(
+  lines: readonly ListLine[],
+  region: RegionId | null,
+): (line: ListLine) => boolean {
   if (region === null) return () => true;
   const ops = new Set(lines.filter((line) => line.opRegions?.includes(region)).map(({ op }) => op));
   return (line) => (line.region === null ? ops.has(line.op) : line.region === region);
 }
 
 /** Returns the same array if the filter is empty. */
-export function filtered(lines: readonly Line[], filter: LogFilter): readonly Line[] {
+export function filtered(lines: readonly ListLine[], filter: LogFilter): readonly ListLine[] {
   if (isEverything(filter)) return lines;
   const isOfRegion = regionTest(lines, filter.region);
   const wanted = filter.text.trim().toLowerCase();
@@ -40,11 +43,11 @@ export function filtered(lines: readonly Line[], filter: LogFilter): readonly Li
 }
 
 /** The Region to show before a line's text, or null if there is none or the text already names it. */
-export const regionBefore = ({ region, namesRegion }: Line): RegionId | null =>
+export const regionBefore = ({ region, namesRegion }: ListLine): RegionId | null =>
   namesRegion ? null : region;
 
 /** One column per node, in the same order as in the picture: stores, PD, clients. */
-export const columnsOf = (nodes: readonly NodeId[]): NodeId[] => {
+export const logColumnsOf = (nodes: readonly NodeId[]): NodeId[] => {
   const weight = (node: NodeId) => (node.startsWith('s') ? 0 : node.startsWith('pd') ? 1 : 2);
   return nodes.toSorted((a, b) => weight(a) - weight(b) || nodeRank(a) - nodeRank(b));
 };
@@ -56,7 +59,7 @@ export interface RowMarks {
   readonly others: readonly number[];
 }
 
-export function marksOf(line: Line, columns: readonly NodeId[]): RowMarks {
+export function marksOf(line: ListLine, columns: readonly NodeId[]): RowMarks {
   const places = line.nodes.map((node) => columns.indexOf(node)).filter((place) => place >= 0);
   const [acts = null, ...others] = places;
   return { acts, others: [...new Set(others)].filter((place) => place !== acts) };

@@ -5,7 +5,7 @@ import { NotLoaded } from '../../browser/protocol/downloads.ts';
 import { t } from '../../language/translate.ts';
 import { Button } from './button.tsx';
 
-export interface Place {
+export interface PartSlot {
   /** The part's area in the screen's grid. */
   readonly area?: string;
   /** The part is a control in a bar, which has room for only a button. */
@@ -16,7 +16,7 @@ export interface Place {
   readonly also?: ReactNode;
 }
 
-interface Props extends Place {
+interface Props extends PartSlot {
   readonly error: unknown;
   readonly retry: () => void;
 }

@@ -6,7 +6,7 @@ import type { Size } from './use-size.ts';
 import { throttled } from '../clock/timers.ts';
 
 /** No picture is laid out for less space than this. Above the `ROOMY` size, it is scaled up. */
-const LEAST: Size = { width: 360, height: 340 };
+const MIN_SIZE: Size = { width: 360, height: 340 };
 const ROOMY: Size = { width: 900, height: 500 };
 
 const SHRINK = 0.93;
@@ -34,8 +34,8 @@ export function useShrinking(
       if ([...element.querySelectorAll('*')].some(overflows))
         setLast({ setting, shrinks: shrinks + 1 });
     };
-    const later = throttled(check);
-    const observer = new MutationObserver(() => later.request(CHECK_AFTER_MS));
+    const throttle = throttled(check);
+    const observer = new MutationObserver(() => throttle.request(CHECK_AFTER_MS));
     observer.observe(element, {
       subtree: true,
       childList: true,
@@ -44,7 +44,7 @@ export function useShrinking(
     check();
     return () => {
       observer.disconnect();
-      later.cancel();
+      throttle.cancel();
     };
   }, [frame, setting, shrinks]);
   return SHRINK ** shrinks;
@@ -60,5 +60,5 @@ export function useFittingScale(
   if (!size?.width || !size.height) return 1;
   const shareOf = ({ width, height }: Size): number =>
     Math.min(size.width / width, size.height / height);
-  return Math.min(shareOf(LEAST), Math.max(1, shareOf(roomy))) * factor;
+  return Math.min(shareOf(MIN_SIZE), Math.max(1, shareOf(roomy))) * factor;
 }

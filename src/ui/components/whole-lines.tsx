@@ -90,7 +90,7 @@ function useWholeLines(ref: RefObject<HTMLDivElement | null>): void {
     const box = frame?.firstElementChild;
     if (!frame || !(box instanceof HTMLElement)) return undefined;
     const measure = throttled(() => coverCutLines(frame, box));
-    const soon = (): void => measure.request(REST_MS);
+    const scheduleMeasure = (): void => measure.request(REST_MS);
     const scrolled = (): void => {
       frame.style.removeProperty('--cut-above');
       frame.style.removeProperty('--cut-below');
@@ -98,11 +98,11 @@ function useWholeLines(ref: RefObject<HTMLDivElement | null>): void {
       for (const control of box.querySelectorAll('[data-covered]'))
         control.removeAttribute('data-covered');
       measure.cancel();
-      soon();
+      scheduleMeasure();
     };
     const clicked = (event: MouseEvent): void => turnPage(frame, box, event);
     const sizes = new ResizeObserver(() => coverCutLines(frame, box));
-    const changes = new MutationObserver(soon);
+    const changes = new MutationObserver(scheduleMeasure);
     sizes.observe(box);
     changes.observe(box, {
       childList: true,

@@ -8,7 +8,7 @@ import type { Completions } from '../../lab/console/completions.ts';
 import { t } from '../../language/translate.ts';
 import { editorBasics } from './code-editor.ts';
 
-interface EditorWishes {
+interface EditorOptions {
   /** The editor's accessible name. */
   readonly label: string;
   complete?(text: string, cursor: number): Completions;
@@ -17,14 +17,14 @@ interface EditorWishes {
 }
 
 /** An error or warning, with its 1-based line number. */
-export interface Wrong {
+export interface EditorProblem {
   readonly line: number;
   readonly message: string;
   /** A warning does not prevent the lesson from playing. */
   readonly isWarning?: boolean;
 }
 
-const setWrong = StateEffect.define<readonly Wrong[]>();
+const setProblems = StateEffect.define<readonly EditorProblem[]>();
 
 class Message extends WidgetType {
   readonly #words: string;
@@ -46,10 +46,10 @@ class Message extends WidgetType {
   }
 }
 
-const wrong = StateField.define({
+const problemField = StateField.define({
   create: () => Decoration.none,
   update(marks, { effects, changes, state }) {
-    const effect = effects.findLast((each) => each.is(setWrong));
+    const effect = effects.findLast((each) => each.is(setProblems));
     if (effect === undefined) return marks.map(changes);
     const all = effect.value.flatMap(({ line: number, message, isWarning }) => {
       const line = state.doc.line(Math.min(Math.max(1, number), state.doc.lines));
@@ -66,10 +66,10 @@ const wrong = StateField.define({
   provide: (field) => EditorView.decorations.from(field),
 });
 
-const source = (wishes: EditorWishes) => (context: CompletionContext) => {
+const source = (config: EditorOptions) => (context: CompletionContext) => {
   const { state, pos, explicit } = context;
-  if (wishes.complete === undefined) return null;
-  const { from, to, options } = wishes.complete(state.doc.toString(), pos);
+  if (config.complete === undefined) return null;
+  const { from, to, options } = config.complete(state.doc.toString(), pos);
   if (options.length === 0 || (from === to && !explicit)) return null;
   return {
     from,
@@ -85,20 +85,24 @@ const COLORS = EditorView.theme({
   '.cm-content': { caretColor: 'var(--ink)' },
 });
 
-export function newYamlEditor(parent: HTMLElement, text: string, wishes: EditorWishes): EditorView {
+export function newYamlEditor(
+  parent: HTMLElement,
+  text: string,
+  config: EditorOptions,
+): EditorView {
   const extensions = [
     // Tab moves focus out of the editor as usual. Enter keeps the indent.
     editorBasics(
-      source(wishes),
-      (typed) => wishes.changed(typed),
-      () => wishes.play(),
+      source(config),
+      (typed) => config.changed(typed),
+      () => config.play(),
     ),
     lineNumbers(),
     COLORS,
-    wrong,
+    problemField,
     EditorView.editorAttributes.of({ class: 'yaml-editor' }),
     EditorView.contentAttributes.of({
-      'aria-label': wishes.label,
+      'aria-label': config.label,
       spellcheck: 'false',
       tabindex: '0',
     }),
@@ -106,5 +110,5 @@ export function newYamlEditor(parent: HTMLElement, text: string, wishes: EditorW
   return new EditorView({ parent, state: EditorState.create({ doc: text, extensions }) });
 }
 
-export const showWrong = (view: EditorView, found: readonly Wrong[]): void =>
-  view.dispatch({ effects: setWrong.of(found) });
+export const showProblems = (view: EditorView, found: readonly EditorProblem[]): void =>
+  view.dispatch({ effects: setProblems.of(found) });

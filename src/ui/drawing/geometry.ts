@@ -35,7 +35,8 @@ export const around = ({ x, y }: Point, radius: number): Box =>
 export const mix = (from: number, to: number, part: number): number =>
   from * (1 - part) + to * part;
 
-export const lengthOf = ({ from, to }: Segment): number => Math.hypot(to.x - from.x, to.y - from.y);
+export const segmentLength = ({ from, to }: Segment): number =>
+  Math.hypot(to.x - from.x, to.y - from.y);
 
 /** The point at fraction `part` along a segment, where 0 is `from` and 1 is `to`. */
 export const along = ({ from, to }: Segment, part: number): Point => ({
@@ -44,7 +45,7 @@ export const along = ({ from, to }: Segment, part: number): Point => ({
 });
 
 /** The segment's direction in degrees, clockwise from the x-axis as in SVG. */
-export const headingOf = ({ from, to }: Segment): number =>
+export const angleOf = ({ from, to }: Segment): number =>
   (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
 
 /** Clips a segment to a box (Liang–Barsky). Returns [enter, leave] as fractions from 0 to 1, or null if it misses. */
@@ -77,7 +78,7 @@ export const overlaps = (a: Box, b: Box): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
 /** Whether `inner` lies entirely within `outer`. */
-export const within = (inner: Box, outer: Box): boolean =>
+export const isWithin = (inner: Box, outer: Box): boolean =>
   inner.x >= outer.x &&
   inner.y >= outer.y &&
   inner.x + inner.width <= outer.x + outer.width &&

@@ -6,7 +6,7 @@ import { useRef, useState, type HTMLAttributes, type KeyboardEvent, type ReactNo
 import { textWidth } from '../../language/text-width.ts';
 import { GRIP_PATH } from '../components/icon.tsx';
 import { CLICK_THRESHOLD, useDrag, type DragPointer } from '../components/use-drag.ts';
-import { lengthOf, type Box, type Point } from './geometry.ts';
+import { segmentLength, type Box, type Point } from './geometry.ts';
 
 export interface HandleState<Value> {
   /** A lesson's name for the handle. */
@@ -77,7 +77,7 @@ export const dragAmong = (start: Point, spotsOf: () => Point[], go: (index: numb
     // The picture may rescale during a drag, so the spots stay as they were unless one has come or gone.
     const now = spotsOf();
     const spots = now.length === began.spots.length ? began.spots : now;
-    go(least(spots.keys(), (i) => lengthOf({ from: spots[i] ?? to, to })) ?? 0);
+    go(least(spots.keys(), (i) => segmentLength({ from: spots[i] ?? to, to })) ?? 0);
   },
 });
 

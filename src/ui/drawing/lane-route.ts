@@ -7,7 +7,7 @@ import {
   crosses,
   grown,
   insidePart,
-  lengthOf,
+  segmentLength,
   type Box,
   type Point,
 } from './geometry.ts';
@@ -41,14 +41,19 @@ function axisBetween(a: Box, b: Box, others: readonly Box[]): Lane {
   const straight = [centreOf(a), centreOf(b)];
   const obstacles = others.map((box) => grown(box, CLEARANCE));
   if (isFree(straight[0] as Point, straight[1] as Point, obstacles)) return straight;
-  return wayAround(a, b, others, obstacles) ?? straight;
+  return routeAround(a, b, others, obstacles) ?? straight;
 }
 
 const isFree = (from: Point, to: Point, obstacles: readonly Box[]): boolean =>
   obstacles.every((box) => !crosses({ from, to }, box));
 
 /** Finds the shortest path through the ports of both boxes and the corners of the obstacles (Dijkstra). */
-function wayAround(a: Box, b: Box, others: readonly Box[], obstacles: readonly Box[]): Lane | null {
+function routeAround(
+  a: Box,
+  b: Box,
+  others: readonly Box[],
+  obstacles: readonly Box[],
+): Lane | null {
   const starts = portsOf(a);
   const ends = portsOf(b);
   const corners = [...others, a, b].flatMap((box) => cornersOf(grown(box, CLEARANCE + 1)));
@@ -62,12 +67,12 @@ function wayAround(a: Box, b: Box, others: readonly Box[], obstacles: readonly B
     for (const i of open)
       if ((cost[i] as number) < (cost[nearest] ?? Number.POSITIVE_INFINITY)) nearest = i;
     if (nearest < 0) return null;
-    if (nearest >= points.length - ends.length) return wayTo(nearest, points, from);
+    if (nearest >= points.length - ends.length) return pathTo(nearest, points, from);
     open.delete(nearest);
     const here = points[nearest] as Point;
     for (const i of open) {
       const there = points[i] as Point;
-      const through = (cost[nearest] as number) + lengthOf({ from: here, to: there }) + BEND;
+      const through = (cost[nearest] as number) + segmentLength({ from: here, to: there }) + BEND;
       if (through < (cost[i] as number) && isFree(here, there, walls)) {
         cost[i] = through;
         from[i] = nearest;
@@ -79,10 +84,10 @@ function wayAround(a: Box, b: Box, others: readonly Box[], obstacles: readonly B
 /** Each bend costs as much as a detour of this many pixels. */
 const BEND = 24;
 
-function wayTo(end: number, points: readonly Point[], from: readonly number[]): Lane {
-  const way: Point[] = [];
-  for (let i = end; i >= 0; i = from[i] as number) way.unshift(points[i] as Point);
-  return way;
+function pathTo(end: number, points: readonly Point[], from: readonly number[]): Lane {
+  const path: Point[] = [];
+  for (let i = end; i >= 0; i = from[i] as number) path.unshift(points[i] as Point);
+  return path;
 }
 
 /** Points along the four edges, slightly inset. */

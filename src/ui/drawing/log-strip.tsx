@@ -1,7 +1,7 @@
 // Renders a Raft log as a strip of square cells, one for each entry.
 
 import type { HTMLAttributes, ReactNode } from 'react';
-import type { EntryState } from '../../projections/topics/raft/entry.ts';
+import type { EntryState } from '../../projections/topics/raft/entry-state.ts';
 
 interface StripProps extends HTMLAttributes<HTMLElement> {
   /** `marks` cells have no text, `named` cells are one or two lines high, and `large` cells fill the available space. */

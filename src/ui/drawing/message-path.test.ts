@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { endOf, progressOf, spotOn } from './message-path.ts';
+import { endFractionOf, progressOf, pointOn } from './message-path.ts';
 
 const leg = { at: 1000, done: 0 };
 const flying = { sentAt: 1000, leg, arrivesAt: 2000, lostAt: null, heldAt: null };
@@ -13,13 +13,13 @@ describe('where a message is', () => {
 
   test('a message to a store that is down goes to the door', () => {
     expect(progressOf(flying, 1750)).toBe(0.75);
-    expect(endOf(flying)).toBe(1);
+    expect(endFractionOf(flying)).toBe(1);
   });
 
   test('a message lost by chance ends on the way', () => {
     const lost = { ...flying, arrivesAt: null, lostAt: 2000 };
-    expect(endOf(lost)).toBeLessThan(0.6);
-    expect(progressOf(lost, 1999)).toBeLessThan(endOf(lost));
+    expect(endFractionOf(lost)).toBeLessThan(0.6);
+    expect(progressOf(lost, 1999)).toBeLessThan(endFractionOf(lost));
   });
 
   test('a message that is held stands still where it was', () => {
@@ -40,8 +40,8 @@ describe('where a message is', () => {
       { x: 30, y: 0 },
       { x: 30, y: 10 },
     ];
-    expect(spotOn(lane, 0.5)).toEqual({ x: 20, y: 0, heading: 0 });
-    expect(spotOn(lane, 0.875)).toEqual({ x: 30, y: 5, heading: 90 });
-    expect(spotOn(lane, 1)).toEqual({ x: 30, y: 10, heading: 90 });
+    expect(pointOn(lane, 0.5)).toEqual({ x: 20, y: 0, heading: 0 });
+    expect(pointOn(lane, 0.875)).toEqual({ x: 30, y: 5, heading: 90 });
+    expect(pointOn(lane, 1)).toEqual({ x: 30, y: 10, heading: 90 });
   });
 });

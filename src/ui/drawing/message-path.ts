@@ -3,30 +3,31 @@
 
 import { doneAt } from '../../projections/fold/fold-network.ts';
 import type { Flight } from '../../projections/state/messages.ts';
-import { along, headingOf, lengthOf, type Point, type Segment } from './geometry.ts';
+import { along, angleOf, segmentLength, type Point, type Segment } from './geometry.ts';
 import type { Lane } from './lane-route.ts';
 
 /** A message that is lost on its link disappears at about this fraction of the lane. */
 const LOST_ON_THE_WAY = 0.56;
 
-type Fate = Pick<Flight, 'sentAt' | 'leg' | 'arrivesAt' | 'lostAt' | 'heldAt'>;
+type FlightTimes = Pick<Flight, 'sentAt' | 'leg' | 'arrivesAt' | 'lostAt' | 'heldAt'>;
 
 /** The fraction of the lane covered at `now`, or null before the message is sent and after it ends. */
-export function progressOf(flight: Fate, now: number): number | null {
+export function progressOf(flight: FlightTimes, now: number): number | null {
   const end = flight.lostAt ?? flight.arrivesAt;
   if (now < flight.sentAt) return null;
   if (flight.heldAt === null && (end === null || now >= end)) return null;
-  return (doneAt(flight, now) / 1_000_000) * endOf(flight);
+  return (doneAt(flight, now) / 1_000_000) * endFractionOf(flight);
 }
 
 /** The fraction of the lane at which the message ends. It is 1 unless the link loses it, even if the receiver is down. */
-export const endOf = (flight: Fate): number => (flight.lostAt === null ? 1 : LOST_ON_THE_WAY);
+export const endFractionOf = (flight: FlightTimes): number =>
+  flight.lostAt === null ? 1 : LOST_ON_THE_WAY;
 
 /** Microseconds until the message arrives or is lost, and negative afterward. */
-export const remainsOf = (flight: Fate, now: number): number =>
+export const timeLeftOf = (flight: FlightTimes, now: number): number =>
   (flight.lostAt ?? flight.arrivesAt ?? flight.sentAt) - now;
 
-export interface Spot extends Point {
+export interface LanePoint extends Point {
   /** In degrees, clockwise from the x-axis. */
   readonly heading: number;
 }
@@ -35,17 +36,17 @@ const segmentsOf = (lane: Lane): Segment[] =>
   lane.slice(1).map((to, i) => ({ from: lane[i] as Point, to }));
 
 export const laneLength = (lane: Lane): number =>
-  segmentsOf(lane).reduce((sum, segment) => sum + lengthOf(segment), 0);
+  segmentsOf(lane).reduce((sum, segment) => sum + segmentLength(segment), 0);
 
 /** The point at fraction `part` of a lane's length. */
-export function spotOn(lane: Lane, part: number): Spot {
+export function pointOn(lane: Lane, part: number): LanePoint {
   const segments = segmentsOf(lane);
   let left = Math.min(Math.max(part, 0), 1) * laneLength(lane);
   for (const [i, segment] of segments.entries()) {
-    const length = lengthOf(segment);
+    const length = segmentLength(segment);
     if (left <= length || i === segments.length - 1) {
-      const spot = along(segment, length === 0 ? 0 : left / length);
-      return { ...spot, heading: headingOf(segment) };
+      const point = along(segment, length === 0 ? 0 : left / length);
+      return { ...point, heading: angleOf(segment) };
     }
     left -= length;
   }

@@ -3,16 +3,16 @@
 import { t } from '../../language/translate.ts';
 import type { Flight } from '../../projections/state/messages.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import { doomWords } from '../../projections/topics/network/loss-words.ts';
+import { pendingLossWords } from '../../projections/topics/network/loss-words.ts';
 import { stopwatch } from './words.ts';
-import { remainsOf } from './message-path.ts';
+import { timeLeftOf } from './message-path.ts';
 
 /** For example, `arrives in 19 ms`, or the reason why the message will be lost. */
-export function fateLine(flight: Flight, now: Micros): { text: string; doomed: boolean } {
+export function deliveryLine(flight: Flight, now: Micros): { text: string; doomed: boolean } {
   if (flight.heldAt !== null) return { text: t('held'), doomed: false };
-  const doom = doomWords(flight);
-  if (doom !== null) return { text: doom, doomed: true };
-  const arrives = t('arrives in {time}', { time: stopwatch(remainsOf(flight, now)) });
+  const loss = pendingLossWords(flight);
+  if (loss !== null) return { text: loss, doomed: true };
+  const arrives = t('arrives in {time}', { time: stopwatch(timeLeftOf(flight, now)) });
   const decided = flight.twinOf === null ? flight.moved : 'duplicate';
   if (decided === null) return { text: arrives, doomed: false };
   const text = t(

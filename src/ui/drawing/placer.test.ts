@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { around, grown, overlaps, within } from './geometry.ts';
+import { around, grown, overlaps, isWithin } from './geometry.ts';
 import { beside, either, inside, Placer } from './placer.ts';
 
 const area = { x: 0, y: 0, width: 400, height: 100 };
@@ -31,7 +31,7 @@ test('labels stay in the area, and cover neither each other nor an obstacle', ()
       );
       for (const [i, label] of labels.entries()) {
         const core = grown(label, -0.1);
-        expect(within(core, area)).toBe(true);
+        expect(isWithin(core, area)).toBe(true);
         expect([...marks, ...labels.slice(0, i)].some((box) => overlaps(core, box))).toBe(false);
       }
     }),

@@ -7,20 +7,20 @@ import {
   crosses,
   grown,
   overlaps,
-  within,
+  isWithin,
   type Box,
   type Point,
   type Segment,
 } from './geometry.ts';
 
 /** Returns the candidate top left corners for a label of this size, best first. */
-export type Spots = (size: Size, taken: readonly Box[]) => Point[];
+export type Positions = (size: Size, taken: readonly Box[]) => Point[];
 
 /** The horizontal gap between a label and its neighbors. */
-const APART = 7;
+const SIDE_GAP = 7;
 
-const clamped = (start: number, length: number, from: number, room: number): number =>
-  Math.max(from, Math.min(start, from + room - length));
+const clamped = (start: number, length: number, from: number, space: number): number =>
+  Math.max(from, Math.min(start, from + space - length));
 
 export class Placer {
   readonly #area: Box;
@@ -39,18 +39,21 @@ export class Placer {
   }
 
   /** Places the first choice that fits. Shifting it in from the side of the area is a last resort. */
-  place<Choice extends Size>(choices: readonly Choice[], spots: Spots): (Choice & Point) | null {
+  place<Choice extends Size>(
+    choices: readonly Choice[],
+    positions: Positions,
+  ): (Choice & Point) | null {
     const area = this.#area;
     for (const choice of choices) {
       const { width, height } = choice;
-      const offered = spots(choice, this.#taken);
+      const offered = positions(choice, this.#taken);
       const pushed = offered.map(({ x, y }) => ({ x: clamped(x, width, area.x, area.width), y }));
-      const spot = [...offered, ...pushed].find(({ x, y }) =>
+      const position = [...offered, ...pushed].find(({ x, y }) =>
         this.#isFree({ x, y, width, height }),
       );
-      if (spot === undefined) continue;
-      this.avoid({ x: spot.x - APART, y: spot.y, width: width + 2 * APART, height });
-      return { ...choice, x: spot.x, y: spot.y };
+      if (position === undefined) continue;
+      this.avoid({ x: position.x - SIDE_GAP, y: position.y, width: width + 2 * SIDE_GAP, height });
+      return { ...choice, x: position.x, y: position.y };
     }
     return null;
   }
@@ -59,24 +62,24 @@ export class Placer {
     // Rounding errors must not make touching boxes count as overlapping.
     const core = grown(box, -0.01);
     return (
-      within(core, this.#area) &&
+      isWithin(core, this.#area) &&
       !this.#taken.some((other) => overlaps(core, other)) &&
       !this.#lines.some((line) => crosses(line, core))
     );
   }
 }
 
-export type Side = 'right' | 'left' | `${'above' | 'below'}${'' | '-left' | '-right'}`;
+export type LabelSide = 'right' | 'left' | `${'above' | 'below'}${'' | '-left' | '-right'}`;
 
 /** Positions on the given sides of a box. */
 export const beside =
-  (box: Box, ...sides: readonly Side[]): Spots =>
+  (box: Box, ...sides: readonly LabelSide[]): Positions =>
   ({ width, height }) =>
     sides.map((side) => {
       let x = box.x + (box.width - width) / 2;
       let y = box.y + (box.height - height) / 2;
-      if (side.endsWith('left')) x = box.x - width - APART;
-      if (side.endsWith('right')) x = box.x + box.width + APART;
+      if (side.endsWith('left')) x = box.x - width - SIDE_GAP;
+      if (side.endsWith('right')) x = box.x + box.width + SIDE_GAP;
       if (side.startsWith('above')) y = box.y - height - 2;
       if (side.startsWith('below')) y = box.y + box.height + 2;
       return { x, y };
@@ -87,12 +90,12 @@ const distance = ({ x, y, width, height }: Box, to: Point): number =>
 
 /** Positions in an area that avoid what is taken, nearest to a point first and at most `reach` away from it. */
 export const inside =
-  (area: Box, near: Point = centreOf(area), reach = Infinity): Spots =>
+  (area: Box, near: Point = centreOf(area), reach = Infinity): Positions =>
   ({ width, height }, taken) => {
     const others = taken.filter((box) => overlaps(box, area));
     const xs = [
       clamped(near.x - width / 2, width, area.x, area.width),
-      ...others.flatMap((box) => [box.x + box.width + APART / 2, box.x - APART / 2 - width]),
+      ...others.flatMap((box) => [box.x + box.width + SIDE_GAP / 2, box.x - SIDE_GAP / 2 - width]),
     ];
     const ys = new Set([
       clamped(near.y - height / 2, height, area.y, area.height),
@@ -102,12 +105,12 @@ export const inside =
     const away = (box: Box): number => 2 * Math.abs(centreOf(box).y - near.y) + distance(box, near);
     return [...ys]
       .flatMap((y) => xs.map((x) => ({ x, y, width, height })))
-      .filter((box) => within(box, grown(area, 0.01)) && distance(box, near) <= reach)
+      .filter((box) => isWithin(box, grown(area, 0.01)) && distance(box, near) <= reach)
       .toSorted((a, b) => away(a) - away(b));
   };
 
 /** Concatenates several lists of positions, in order of preference. */
 export const either =
-  (...all: readonly Spots[]): Spots =>
+  (...all: readonly Positions[]): Positions =>
   (size, taken) =>
-    all.flatMap((spots) => spots(size, taken));
+    all.flatMap((positions) => positions(size, taken));

@@ -5,11 +5,11 @@ import type { ReplicaStatus } from '../../projections/topics/raft/replica-status
 import type { NodeStatus } from '../../projections/state/cluster.ts';
 
 /** `handover` shows the leader's dark color moving to another store. */
-export type CardLook = ReplicaStatus | NodeStatus | 'handover';
+export type StoreCardStyle = ReplicaStatus | NodeStatus | 'handover';
 
 interface Props extends ComponentProps<'div'> {
   /** The color indicates the role. A node without a role looks like a follower. */
-  readonly look: CardLook;
+  readonly look: StoreCardStyle;
   /** Whether the card is a whole node in the cluster picture, such as the column behind a store's replicas. */
   readonly isNode?: boolean;
   /** A card inside a store's column has no name, because the column has it. */

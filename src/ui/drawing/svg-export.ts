@@ -31,7 +31,7 @@ const INHERITED = [
 ];
 
 /** Properties that are not inherited, with the values that need not be written. */
-const OWN: Readonly<Record<string, string>> = {
+const NOT_INHERITED: Readonly<Record<string, string>> = {
   opacity: '1',
   'clip-path': 'none',
   'text-decoration-line': 'none',
@@ -39,7 +39,7 @@ const OWN: Readonly<Record<string, string>> = {
 };
 
 /** Controls are omitted, because they would do nothing in a file. */
-const LEFT_OUT = '.button, select, input, style, script, title';
+const OMITTED = '.button, select, input, style, script, title';
 
 type Attributes = Readonly<Record<string, string | number>>;
 
@@ -79,7 +79,7 @@ function plainValue(value: string): string {
 /** `outer` is the style that the copy inherits. */
 function copyShape(shape: Element, parent: Element, outer: CSSStyleDeclaration | null): void {
   const style = getComputedStyle(shape);
-  if (style.display === 'none' || style.opacity === '0' || shape.matches(LEFT_OUT)) return;
+  if (style.display === 'none' || style.opacity === '0' || shape.matches(OMITTED)) return;
   if (shape instanceof SVGForeignObjectElement) {
     // HTML is measured on the screen, so its copy undoes the transforms around it.
     const undone = DOMMatrix.fromMatrix(shape.getScreenCTM() ?? undefined).inverse();
@@ -95,9 +95,9 @@ function copyShape(shape: Element, parent: Element, outer: CSSStyleDeclaration |
       !INHERITED.includes(name)
     )
       copy.setAttribute(name, xmlText(value));
-  for (const name of [...INHERITED, ...Object.keys(OWN)]) {
+  for (const name of [...INHERITED, ...Object.keys(NOT_INHERITED)]) {
     const value = style.getPropertyValue(name);
-    if (value !== (OWN[name] ?? outer?.getPropertyValue(name)))
+    if (value !== (NOT_INHERITED[name] ?? outer?.getPropertyValue(name)))
       copy.setAttribute(name.replace(/-line$/, ''), plainValue(value));
   }
   const matrix = shape instanceof SVGGraphicsElement ? shape.getScreenCTM() : null;
@@ -114,7 +114,7 @@ function copyShape(shape: Element, parent: Element, outer: CSSStyleDeclaration |
 }
 
 /** SVG has no attribute for the style of digits. */
-const figuresOf = (style: CSSStyleDeclaration): string =>
+const digitStyleOf = (style: CSSStyleDeclaration): string =>
   `font-variant-numeric: ${style.fontVariantNumeric}; font-feature-settings: ${style.fontFeatureSettings}`;
 
 /** Splits a text into the pieces that the browser never breaks, each with its offset. */
@@ -156,7 +156,7 @@ function copyText(node: Text, parent: Element, style: CSSStyleDeclaration, scale
       'font-family': style.fontFamily,
       'font-size': size,
       'font-weight': style.fontWeight,
-      style: figuresOf(style),
+      style: digitStyleOf(style),
       ...(style.textDecorationLine !== 'none' && { 'text-decoration': style.textDecorationLine }),
     }).append(xmlText(text));
 }
@@ -204,7 +204,7 @@ let clips = 0;
 function copyElement(element: Element, parent: Element): void {
   if (element instanceof SVGSVGElement) return copyShape(element, parent, null);
   const style = getComputedStyle(element);
-  if (!(element instanceof HTMLElement) || element.matches(LEFT_OUT)) return;
+  if (!(element instanceof HTMLElement) || element.matches(OMITTED)) return;
   // This clip path marks content that is only for screen readers.
   if (style.display === 'none' || style.opacity === '0' || style.clipPath === 'inset(50%)') return;
   const box = element.getBoundingClientRect();
@@ -269,7 +269,7 @@ export async function svgOf(part: Element, title: string): Promise<string> {
     const shared = svg.querySelector(id) === null ? document.querySelector(id) : null;
     if (shared !== null) copyShape(shared, add(svg, 'defs'), null);
   }
-  const figures = `text { ${figuresOf(getComputedStyle(part))} }`;
+  const figures = `text { ${digitStyleOf(getComputedStyle(part))} }`;
   sheet.append(`${await fontsFor(svg.outerHTML)}\n${figures}`);
   return `${new XMLSerializer().serializeToString(svg)}\n`;
 }

@@ -3,7 +3,7 @@
 import { scaleLinear, tickStep } from 'd3';
 import { textWidth } from '../../language/text-width.ts';
 import { t } from '../../language/translate.ts';
-import type { Cost, TraceSpan } from '../../projections/topics/trace/trace.ts';
+import type { SpanCost, TraceSpan } from '../../projections/topics/trace/trace.ts';
 import type { Micros } from '../../tikv/ids.ts';
 
 /** A span as it is drawn. `S` is the caller's own type, which may carry more. */
@@ -14,7 +14,7 @@ export interface DrawnSpan<S> extends Pick<
   /** Defaults to the row's path in the tree, such as `6.2`. */
   readonly id?: string;
   /** A wait is colored by its cost. */
-  readonly cost?: Cost | null;
+  readonly cost?: SpanCost | null;
   /** If set, the span is an instant, and is drawn like a mark. */
   readonly tone?: WaterfallMark['tone'];
   /** The label's tooltip. */
@@ -46,7 +46,7 @@ export interface WaterfallRow<S> {
 }
 
 /** The visible rows, from top to bottom. */
-export function rowsOf<S extends DrawnSpan<S>>(
+export function waterfallRows<S extends DrawnSpan<S>>(
   spans: readonly S[],
   unfolds: (span: S, id: string) => boolean,
   above: WaterfallRow<S> | null = null,
@@ -62,7 +62,7 @@ export function rowsOf<S extends DrawnSpan<S>>(
       siblings: spans.length,
       isUnfolded: (span.hasChildren ?? span.children.length > 0) ? unfolds(span, id) : undefined,
     };
-    return [row, ...(row.isUnfolded === true ? rowsOf(span.children, unfolds, row) : [])];
+    return [row, ...(row.isUnfolded === true ? waterfallRows(span.children, unfolds, row) : [])];
   });
 }
 
@@ -70,7 +70,7 @@ export function rowsOf<S extends DrawnSpan<S>>(
 export const scaleOf = ([from, to]: Domain): ((at: Micros) => number) =>
   scaleLinear([from, Math.max(to, from + 1)], [0, 1]).clamp(true);
 
-const TICK_ROOM = 110;
+const TICK_SPACING = 110;
 
 /** Returns ticks at round times, counted from `zero`, for an axis that is `width` pixels long. */
 export function ticksOf(
@@ -78,7 +78,7 @@ export function ticksOf(
   zero: Micros,
   width: number,
 ): { at: Micros; label: string }[] {
-  const count = Math.max(2, width / TICK_ROOM);
+  const count = Math.max(2, width / TICK_SPACING);
   const step = Math.max(1000, tickStep(from - zero, Math.max(to, from + 1) - zero, count));
   const digits = Math.max(0, 6 - Math.floor(Math.log10(step)));
   const inSeconds = to - zero >= 1_000_000;
@@ -94,7 +94,7 @@ export function ticksOf(
 }
 
 /** More lines of labels would push the rows out of sight. */
-const MOST_LANES = 3;
+const LANES_MAX = 3;
 const LABEL_GAP = 12;
 /** Two labels on opposite sides of one instant fit in one line. */
 const SIDE_GAP = 7;
@@ -113,15 +113,15 @@ export function placeMarks(
   width: number,
 ): PlacedMark[] {
   const place = scaleOf(domain);
-  const ends: number[] = Array.from({ length: MOST_LANES }, () => -Infinity);
+  const ends: number[] = Array.from({ length: LANES_MAX }, () => -Infinity);
   return marks
     .filter(({ at }) => at >= domain[0] && at <= domain[1])
     .toSorted((a, b) => a.at - b.at)
     .map((mark) => {
       const length = textWidth(mark.label, 12, true);
       const offset = { before: -length - SIDE_GAP, after: SIDE_GAP, centered: -length / 2 };
-      const wanted = place(mark.at) * width + offset[mark.side ?? 'centered'];
-      const left = Math.max(0, Math.min(wanted, width - length));
+      const ideal = place(mark.at) * width + offset[mark.side ?? 'centered'];
+      const left = Math.max(0, Math.min(ideal, width - length));
       const lane = ends.findIndex((end) => end + LABEL_GAP <= left);
       if (lane >= 0) ends[lane] = left + length;
       return { ...mark, left, lane: lane < 0 ? null : lane };

@@ -11,16 +11,16 @@ import type {
 import { t } from '../../language/translate.ts';
 import { duration } from '../../projections/state/format.ts';
 import { partsText, timedParts } from '../../projections/topics/trace/trace-text.ts';
-import type { Cost, SpanKind, Trace } from '../../projections/topics/trace/trace.ts';
+import type { SpanCost, SpanKind, Trace } from '../../projections/topics/trace/trace.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { Icon } from '../components/icon.tsx';
 import { typeScale, useSize } from '../components/use-size.ts';
-import { placeMarks, rowsOf, scaleOf, ticksOf } from './waterfall-layout.ts';
+import { placeMarks, waterfallRows, scaleOf, ticksOf } from './waterfall-layout.ts';
 import type { Domain, DrawnSpan, WaterfallMark, WaterfallRow } from './waterfall-layout.ts';
 
 export type { Domain, DrawnSpan, WaterfallMark };
 
-const COLORS: Partial<Record<SpanKind | Cost, string>> = {
+const COLORS: Partial<Record<SpanKind | SpanCost, string>> = {
   failed: 'fault',
   retries: 'fault',
   rollback: 'fault',
@@ -50,16 +50,16 @@ const COLORS: Partial<Record<SpanKind | Cost, string>> = {
 
 interface AnySpan extends DrawnSpan<AnySpan> {}
 
-const isSolid = (key: SpanKind | Cost): boolean => key === 'disk' || key === 'cpu';
+const isSolid = (key: SpanKind | SpanCost): boolean => key === 'disk' || key === 'cpu';
 
-const isWait = (cost: Cost | null | undefined): cost is Cost =>
+const isWait = (cost: SpanCost | null | undefined): cost is SpanCost =>
   cost !== undefined && cost !== null && cost !== 'network' && !isSolid(cost);
 
-const waitsIn = ({ cost, children }: AnySpan): Cost[] =>
+const waitsIn = ({ cost, children }: AnySpan): SpanCost[] =>
   isWait(cost) ? [cost] : children.flatMap(waitsIn);
 
 /** Retries take the color of their first wait. */
-function colorKeyOf(span: AnySpan): SpanKind | Cost {
+function colorKeyOf(span: AnySpan): SpanKind | SpanCost {
   const { kind } = span;
   if (kind !== 'wait' && kind !== 'retries') return kind;
   return waitsIn(span)[0] ?? kind;
@@ -97,7 +97,7 @@ export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
   const tree = useRef<HTMLDivElement>(null);
   const [axis, size] = useSize<HTMLDivElement>();
   const width = (size?.width ?? 0) / typeScale();
-  const rows = rowsOf(
+  const rows = waterfallRows(
     spans,
     (span, id) => toggled[id] ?? props.startsUnfolded?.(span, id) ?? false,
   );
@@ -249,7 +249,7 @@ function Bar({ span, domain, time = duration(span.to - span.from) }: BarProps) {
 }
 
 interface CostPart {
-  readonly cost: Cost;
+  readonly cost: SpanCost;
   readonly label: string;
   /** Only its ratio to the other parts' sizes matters. */
   readonly size: number;

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { FIGURE_NAMES } from '../../projections/pictures/views/names.ts';
-import { parse, print } from './address.ts';
+import { parseRoute, print } from './address.ts';
 import { TEACHERS_PAGES, type Route } from './route.ts';
 
 const ADDRESSES: readonly [string, Route][] = [
@@ -75,7 +75,7 @@ const ADDRESSES: readonly [string, Route][] = [
 ];
 
 test.each(ADDRESSES)('“%s” is read and written', (address, route) => {
-  expect(parse(address)).toEqual(route);
+  expect(parseRoute(address)).toEqual(route);
   expect(print(route)).toBe(address);
 });
 
@@ -95,7 +95,7 @@ test.each([
   ['?course&trace=op-4', '?course'],
   ['?course=leaders&why=op-4&step=2#top', '?course=leaders'],
 ])('“%s” means “%s”', (address, same) => {
-  expect(print(parse(address))).toBe(same);
+  expect(print(parseRoute(address))).toBe(same);
 });
 
 test('the page’s own parameters survive as they were written, and the last route’s do not', () => {
@@ -111,8 +111,8 @@ test('any address gives a route that its own address gives again', () => {
   const link = fc.constantFrom('', '', '#m=a', '#s=a', '#x=a', '#e=a', '#a=a', '#w=a', '#top');
   fc.assert(
     fc.property(query, link, (parts, hash) => {
-      const route = parse(`?${parts.join('&')}${hash}`);
-      expect(parse(print(route))).toEqual(route);
+      const route = parseRoute(`?${parts.join('&')}${hash}`);
+      expect(parseRoute(print(route))).toEqual(route);
     }),
     { seed: 1, numRuns: 400 },
   );

@@ -2,13 +2,13 @@
 
 import { addressOfView, viewAt } from '../../projections/pictures/views/names.ts';
 import {
-  kindOf,
+  routeKindOf,
   SAY_MAX,
   TEACHERS_PAGES,
   tracedIn,
   type Layers,
   type Modes,
-  type Place,
+  type SceneAnchor,
   type Route,
   type RouteTo,
 } from './route.ts';
@@ -32,7 +32,7 @@ const pairsOf = (search: string): string[] => search.replace(/^\?/, '').split('&
 const nameOf = (pair: string): string => [...new URLSearchParams(pair).keys()][0] ?? '';
 
 /** Parses the query and fragment of a URL. It never fails: an unrecognized address opens the first screen. */
-export function parse(address: string): Route {
+export function parseRoute(address: string): Route {
   const [, search = '', hash = ''] = /^([^#]*)(.*)$/s.exec(address) ?? [];
   const query = new URLSearchParams(search);
   const named = linkedScreen(search, hash) ?? namedScreen(query, hash);
@@ -141,8 +141,8 @@ function benchOf(query: URLSearchParams): RouteTo<'bench'> {
   };
 }
 
-function placeOf(query: URLSearchParams): Place {
-  const counted = (name: string): Place => {
+function placeOf(query: URLSearchParams): SceneAnchor {
+  const counted = (name: string): SceneAnchor => {
     const text = query.get(name) ?? '';
     return /^[1-9]\d?$/.test(text) ? { [name]: Number(text) } : {};
   };
@@ -151,7 +151,7 @@ function placeOf(query: URLSearchParams): Place {
 }
 
 function layersOf(query: URLSearchParams, screen: Route): Layers & Modes {
-  const kind = kindOf(screen);
+  const kind = routeKindOf(screen);
   const number = (name: string, form: RegExp): number | undefined => {
     const digits = form.exec(query.get(name) ?? '')?.[1];
     return digits === undefined ? undefined : Number(digits);
@@ -179,13 +179,13 @@ function layersOf(query: URLSearchParams, screen: Route): Layers & Modes {
 /** Query parameters to write to a URL. `true` writes only the name, and `false` or undefined omits the parameter. */
 type Parameters = Readonly<Record<string, string | number | boolean | undefined>>;
 
-interface Written {
+interface UrlParts {
   readonly parameters?: Parameters;
   readonly pairs?: readonly string[];
   readonly link?: string | undefined;
 }
 
-function written(route: Route): Written {
+function urlPartsOf(route: Route): UrlParts {
   switch (route.screen) {
     case 'first':
       return { link: route.moment };
@@ -236,7 +236,7 @@ function written(route: Route): Written {
     case 'odds':
       return { parameters: { odds: route.outcome ?? true }, link: route.link };
     case 'watch': {
-      const chart = written(route.from);
+      const chart = urlPartsOf(route.from);
       return { ...chart, parameters: { ...chart.parameters, watch: true } };
     }
     case 'join':
@@ -262,7 +262,7 @@ const toPairs = (parameters: Parameters): string[] =>
  * copied from `search`.
  */
 export function print(route: Route, search = ''): string {
-  const { parameters = {}, pairs = [], link = '' } = written(route);
+  const { parameters = {}, pairs = [], link = '' } = urlPartsOf(route);
   const traced = tracedIn(route);
   const { whatIf } = route;
   const all = [

@@ -3,7 +3,7 @@
 // History entries store that id, so Back and Forward can restore the screen's state.
 
 import { create } from 'zustand';
-import { parse, print } from './address.ts';
+import { parseRoute, print } from './address.ts';
 import type { Layers, Modes, Route } from './route.ts';
 
 export interface Navigation {
@@ -14,7 +14,7 @@ export interface Navigation {
 }
 
 /** The state stored in a browser history entry. */
-interface Entry {
+interface HistoryState {
   readonly visit: string;
   /** The open overlays that each added an entry, lowest first. The previous entry has all but the last of them. */
   readonly layers: readonly (keyof Layers)[];
@@ -39,9 +39,9 @@ export const isEmbedded = (): boolean => window.parent !== window;
 let hasAddress = false;
 /** The assignment of a SCORM package, which takes the place of the course. */
 let packaged: Route | null = null;
-let layers: Entry['layers'] = [];
+let layers: HistoryState['layers'] = [];
 /** Writes are queued here while the browser goes back from a closed overlay, or they would land in the wrong entry. */
-let waiting: (() => void)[] | null = null;
+let queuedWrites: (() => void)[] | null = null;
 
 const newVisit = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-');
 
@@ -55,22 +55,22 @@ export function startNavigation(assignment: string | undefined, opening?: string
     return useNavigation.setState({ route: packaged, visit: newVisit() });
   }
   hasAddress = true;
-  const isPlain = print(parse(location.search + location.hash)) === '';
+  const isPlain = print(parseRoute(location.search + location.hash)) === '';
   if (opening !== undefined && isPlain && history.state === null)
-    store('replaceState', null, location.pathname + print(parse(opening), location.search));
+    store('replaceState', null, location.pathname + print(parseRoute(opening), location.search));
   readAddress();
   // Pasting a link into the address bar of the open page also fires this event.
   addEventListener('popstate', () => {
-    const writes = waiting;
-    waiting = null;
+    const writes = queuedWrites;
+    queuedWrites = null;
     if (writes === null) readAddress();
     else for (const each of writes) each();
   });
 }
 
 function readAddress(): void {
-  const route = parse(location.search + location.hash);
-  const entry = history.state as Partial<Entry> | null;
+  const route = parseRoute(location.search + location.hash);
+  const entry = history.state as Partial<HistoryState> | null;
   layers = entry?.layers ?? [];
   if (typeof entry?.visit === 'string')
     return useNavigation.setState({ route, visit: entry.visit, by: 'return' });
@@ -81,7 +81,11 @@ function readAddress(): void {
   useNavigation.setState({ route, visit, by: 'address' });
 }
 
-function store(how: 'pushState' | 'replaceState', entry: Entry | null, address: string): boolean {
+function store(
+  how: 'pushState' | 'replaceState',
+  entry: HistoryState | null,
+  address: string,
+): boolean {
   try {
     history[how](entry, '', address);
     return true;
@@ -98,7 +102,7 @@ function show(next: Navigation, how: 'pushState' | 'replaceState'): void {
     // An iframe shares its history with the host page, and Loom must not hijack that page's Back button.
     store(isEmbedded() ? 'replaceState' : how, entry, address);
   };
-  if (waiting !== null) waiting.push(write);
+  if (queuedWrites !== null) queuedWrites.push(write);
   else if (hasAddress) write();
   useNavigation.setState(next);
 }
@@ -150,9 +154,9 @@ export function openLayer<Name extends keyof Layers>(
 /** Closes a layer and pops its history entry, so that the next Back leaves the screen. */
 export function closeLayer(name: keyof Layers): void {
   if (routeNow()[name] === undefined) return;
-  const goesBack = layers.at(-1) === name && hasAddress && !isEmbedded() && waiting === null;
+  const goesBack = layers.at(-1) === name && hasAddress && !isEmbedded() && queuedWrites === null;
   if (goesBack) {
-    waiting = [];
+    queuedWrites = [];
     history.back();
   }
   layers = goesBack ? layers.slice(0, -1) : [];
@@ -171,14 +175,14 @@ export function openList(): void {
 /** Calls `arrive` now, and again after every navigation to a screen. */
 export function onVisit(arrive: (navigation: Navigation) => void): void {
   let last: string | null = null;
-  const look = (): void => {
+  const check = (): void => {
     const now = useNavigation.getState();
     if (now.visit === last) return;
     last = now.visit;
     arrive(now);
   };
-  useNavigation.subscribe(look);
-  look();
+  useNavigation.subscribe(check);
+  check();
 }
 
 export const isPackaged = (): boolean => packaged !== null;
@@ -192,14 +196,18 @@ export const pageSearch = (): string => location.search;
 export function updatePageParameter(name: string, value: string): void {
   const search = location.search.replace(new RegExp(`([?&]${name}=)[^&]*`), `$1${value}`);
   if (hasAddress && search !== location.search)
-    store('replaceState', history.state as Entry, location.pathname + search + location.hash);
+    store(
+      'replaceState',
+      history.state as HistoryState,
+      location.pathname + search + location.hash,
+    );
 }
 
 /** Stores a note in the history entry until the route changes. Returns whether the browser accepted it. */
-export const leaveNote = (note: object): boolean =>
-  store('replaceState', { ...(history.state as Entry), note }, location.href);
+export const saveHistoryNote = (note: object): boolean =>
+  store('replaceState', { ...(history.state as HistoryState), note }, location.href);
 
-export const noteLeft = (): object => (history.state as Entry | null)?.note ?? {};
+export const historyNote = (): object => (history.state as HistoryState | null)?.note ?? {};
 
 export const reloadPage = (): void => location.reload();
 

@@ -1,6 +1,6 @@
 // A route describes which screen and overlays the page shows. `address.ts` converts routes to and from URLs.
 
-import type { TraceSubject } from '../../projections/explanations/why/traced.ts';
+import type { TraceSubject } from '../../projections/explanations/why/explained-trace.ts';
 import type { ViewAddress } from '../../projections/pictures/views/names.ts';
 
 /** The pages for teachers. `hand-ins` is the gradebook, opened at the submissions for individual challenges. */
@@ -15,7 +15,7 @@ export const TEACHERS_PAGES = [
 export type TeachersPage = (typeof TEACHERS_PAGES)[number];
 
 /** Where a scene opens: at the end of a step, or paused at a question. Both count from 1. */
-export interface Place {
+export interface SceneAnchor {
   readonly step?: number;
   readonly question?: number;
   /** A note from the teacher, which is shown at that step or question. */
@@ -57,11 +57,11 @@ type Screen =
       readonly onlyReview?: true | undefined;
       /** The id of the current slide. If that slide is a lesson, `place` is the step or question within it. */
       readonly slide?: string | undefined;
-      readonly place?: Place | undefined;
+      readonly place?: SceneAnchor | undefined;
     }
   | { readonly screen: 'editor' }
   /** A lesson or a challenge. `source` is the scene's name, the path of its file, or its `#s=` link. */
-  | { readonly screen: 'scene'; readonly source: string; readonly place?: Place | undefined }
+  | { readonly screen: 'scene'; readonly source: string; readonly place?: SceneAnchor | undefined }
   /**
    * An exercise in which the student writes a rule. `link` is an `#x=` link that contains the exercise, and `answer` is
    * the text of a rule to offer in the editor.
@@ -192,7 +192,7 @@ export function sourceIn(route: Route): string | undefined {
   return route.screen === 'scene' ? route.source : undefined;
 }
 
-export function kindOf(route: Route): RouteKind {
+export function routeKindOf(route: Route): RouteKind {
   if (sourceIn(route) !== undefined) return 'scene';
   const isPage = isExercise(route) || isExperimentTask(route) || isPuzzleTask(route);
   return isPage ? 'page' : KINDS[route.screen];

@@ -2,40 +2,40 @@
 
 import type { ReactNode } from 'react';
 import { useCoveringSelection, usePanels, type SideJob } from '../state/selection/panels.ts';
-import { EventsJob } from './events/events-list.tsx';
+import { EventsPanel } from './events/events-list.tsx';
 import { Legend } from './legend/legend.tsx';
-import { MessagesJob } from './messages-in-flight/messages-job.tsx';
+import { MessagesPanel } from './messages-in-flight/messages-panel.tsx';
 import { StoryPanel } from './story/story-panel.tsx';
-import { RulesJob } from './rules/rules-job.tsx';
-import { SelectionPanel } from './selection/selection.tsx';
+import { ChecksPanel } from './rules/checks-panel.tsx';
+import { SelectionPanel } from './selection/selection-panel.tsx';
 import { WhyPanel } from './why/why-panel.tsx';
 
 /** `now` replaces the default Now page, for example with a lesson's text. */
 export function SidePanel({ now }: { readonly now?: ReactNode }) {
-  const job = usePanels(({ side }) => side);
+  const panel = usePanels(({ side }) => side);
   const selection = useCoveringSelection();
   // A list or a lesson stays mounted beneath the selection, so that it is unchanged afterward.
-  const hasJob = selection === null || job !== 'now' || now !== undefined;
+  const hasPanel = selection === null || panel !== 'now' || now !== undefined;
   return (
     <>
       {selection !== null && <SelectionPanel selection={selection} />}
-      {hasJob && jobOf(job, now)}
+      {hasPanel && panelOf(panel, now)}
     </>
   );
 }
 
-function jobOf(job: SideJob, now: ReactNode): ReactNode {
-  switch (job) {
+function panelOf(panel: SideJob, now: ReactNode): ReactNode {
+  switch (panel) {
     case 'now':
       return now ?? <StoryPanel />;
     case 'events':
-      return <EventsJob />;
+      return <EventsPanel />;
     case 'messages':
-      return <MessagesJob />;
+      return <MessagesPanel />;
     case 'legend':
       return <Legend />;
     case 'rules':
-      return <RulesJob />;
+      return <ChecksPanel />;
     case 'why':
       return <WhyPanel />;
   }

@@ -6,7 +6,7 @@ import { asWork } from '../../browser/protocol/pending-work.ts';
 import { t } from '../../language/translate.ts';
 import { showNotice } from './notices.ts';
 
-interface Link {
+interface LinkOptions {
   /** Saves the same content as a file. */
   readonly save?: (() => void) | undefined;
   /** Copies the embed code for the same content. */
@@ -17,14 +17,14 @@ interface Link {
   readonly toCode?: (link: string) => string;
 }
 
-export interface Copy {
+export interface CopyRequest {
   readonly text: string;
   /** The dialog's title. */
   readonly title: string;
   /** The dialog's first sentence. */
   readonly about?: string;
   /** Set if the text is a link to Loom. */
-  readonly link?: Link;
+  readonly link?: LinkOptions;
   /**
    * Where success is reported. `note` (the default) shows a notice. With `caller`, the caller reports it and a notice
    * shows only warnings. With `caller-warns`, the caller shows those too. `dialog` opens the dialog.
@@ -32,11 +32,13 @@ export interface Copy {
   readonly feedback?: 'note' | 'caller' | 'caller-warns' | 'dialog';
 }
 
-interface Shown extends Copy {
+interface CopyDialogState extends CopyRequest {
   readonly copied: boolean;
 }
 
-export const useCopyDialog = create<{ readonly shown: Shown | null }>()(() => ({ shown: null }));
+export const useCopyDialog = create<{ readonly shown: CopyDialogState | null }>()(() => ({
+  shown: null,
+}));
 
 export async function writeClipboard(text: string): Promise<boolean> {
   try {

@@ -3,7 +3,7 @@
 import { paragraph, t } from '../../language/translate.ts';
 import { closeNotice, showNotice, type NoticeButton } from './notices.ts';
 import { isLocalHost, linksLeadNowhere } from './public-address.ts';
-import { useCopyDialog, writeClipboard, type Copy } from './clipboard.ts';
+import { useCopyDialog, writeClipboard, type CopyRequest } from './clipboard.ts';
 
 /** Some mail programs truncate links at 1,024 characters. */
 const MAIL_SAFE = 1000;
@@ -24,7 +24,9 @@ export const lengthWarning = (link: string): string | null =>
     : null;
 
 /** Returns whether the link was copied. If not, the copy dialog is opened. */
-export async function copy(what: Copy & Required<Pick<Copy, 'link'>>): Promise<boolean> {
+export async function copy(
+  what: CopyRequest & Required<Pick<CopyRequest, 'link'>>,
+): Promise<boolean> {
   const { text, link, feedback = 'note' } = what;
   closeNotice('copy');
   const copied = !linksLeadNowhere() && (await writeClipboard(link.toCode?.(text) ?? text));
@@ -35,15 +37,15 @@ export async function copy(what: Copy & Required<Pick<Copy, 'link'>>): Promise<b
   }
   const warns = feedback !== 'caller-warns';
   const [local, long] = warns ? [localWarning(text), lengthWarning(text)] : [null, null];
-  const frail = paragraph([link.warning ?? null, long]);
+  const warnings = paragraph([link.warning ?? null, long]);
   const buttons: NoticeButton[] = [
     ...(local === null ? [] : [{ label: t('Change the address'), run: openDialog }]),
-    ...(frail === '' || !link.save ? [] : [{ label: t('Save as a file'), run: link.save }]),
+    ...(warnings === '' || !link.save ? [] : [{ label: t('Save as a file'), run: link.save }]),
   ];
-  const words = paragraph([feedback === 'note' ? t('Copied.') : null, local, frail]);
-  const brief = local === null && frail === '';
+  const words = paragraph([feedback === 'note' ? t('Copied.') : null, local, warnings]);
+  const isTransient = local === null && warnings === '';
   if (words !== '')
-    showNotice({ icon: 'link', text: words, buttons, ...(!brief && { topic: 'copy' }) });
+    showNotice({ icon: 'link', text: words, buttons, ...(!isTransient && { topic: 'copy' }) });
   return true;
 }
 

@@ -4,11 +4,11 @@
 import { paragraph, t } from '../../language/translate.ts';
 import { listed } from '../../projections/state/format.ts';
 import { isEmbedded } from '../navigation/navigate.ts';
-import { showNotice, type Notice } from './notices.ts';
+import { showNotice, type PageNotice } from './notices.ts';
 import { wallClock } from '../clock/wall-clock.ts';
 
 /** The sentence for a permission that the iframe lacks. */
-export const needs = (permission: string): string =>
+export const permissionWords = (permission: string): string =>
   t('The page that embeds Loom must add {permission} to its iframe.', { permission });
 
 /** Returns null if unknown, because only a same-origin host reveals its iframe's sandbox. */
@@ -20,7 +20,7 @@ export function sandboxAllows(token: string): boolean | null {
 }
 
 /** Shows a notice that offers to open Loom in a new tab, if the iframe allows that. */
-export function noteBlocked(text: string, more: Partial<Notice> = {}): void {
+export function noteBlocked(text: string, more: Partial<PageNotice> = {}): void {
   const ownTab = { label: t('Open in a new tab'), run: () => void open(location.href) };
   const buttons = sandboxAllows('allow-popups') === true ? [ownTab] : [];
   showNotice({ topic: 'frame', text, buttons, ...more });
@@ -50,7 +50,9 @@ export function checkEmbedding(): void {
   ];
   if (missing.length === 0) return;
   const effects = missing.map(([, effect = '']) => effect);
-  noteBlocked(paragraph([...effects, needs(listed(missing.map(([token = '']) => token)))]));
+  noteBlocked(
+    paragraph([...effects, permissionWords(listed(missing.map(([token = '']) => token)))]),
+  );
 }
 
 export function printPage(): void {
@@ -60,6 +62,8 @@ export function printPage(): void {
   // Some browsers open the print dialog only after the call has returned.
   wallClock.after(1000, () => {
     if (!began && sandboxAllows('allow-modals') !== true)
-      noteBlocked(paragraph([t('Printing seems to be blocked here.'), needs('allow-modals')]));
+      noteBlocked(
+        paragraph([t('Printing seems to be blocked here.'), permissionWords('allow-modals')]),
+      );
   });
 }

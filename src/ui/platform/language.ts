@@ -1,12 +1,12 @@
 // Holds the page's language and applies changes to it. The script in index.html chooses the initial language.
 
 import { create } from 'zustand';
-import { LANGUAGE_NAMES, speak, spokenCode } from '../../browser/protocol/languages.ts';
+import { LANGUAGE_NAMES, switchLanguage, languageCode } from '../../browser/protocol/languages.ts';
 import { measureWith } from '../../language/text-width.ts';
 import { languageNow, onLanguageChange, t } from '../../language/translate.ts';
 import { updatePageParameter } from '../navigation/navigate.ts';
 import { browserMeasurer } from './measure-text.ts';
-import { writeText } from './memory.ts';
+import { writeText } from './web-storage.ts';
 import { showNotice, useNotices } from './notices.ts';
 
 export const useLanguage = create<{ readonly code: string }>()(() => ({ code: 'en' }));
@@ -14,9 +14,9 @@ export const useLanguage = create<{ readonly code: string }>()(() => ({ code: 'e
 export const otherLanguages = (): { code: string; name: string }[] =>
   Object.entries(LANGUAGE_NAMES)
     .map(([code, name]) => ({ code, name }))
-    .filter(({ code }) => code !== spokenCode());
+    .filter(({ code }) => code !== languageCode());
 
-function sayNotLoaded(code: string): void {
+function reportNotLoaded(code: string): void {
   const text = t('The translation ({name}) could not be loaded.', {
     name: LANGUAGE_NAMES[code] ?? code,
   });
@@ -28,14 +28,14 @@ export async function chooseLanguage(code: string): Promise<void> {
   writeText('localStorage', 'language', code);
   // Otherwise a reload would undo the choice.
   updatePageParameter('lang', code);
-  await speak(code).catch(() => sayNotLoaded(code));
+  await switchLanguage(code).catch(() => reportNotLoaded(code));
 }
 
 /** English pictures use the built-in width estimates, so that they look the same on every system. */
-const measureAgain = (): void => measureWith(spokenCode() === 'en' ? null : browserMeasurer());
+const measureAgain = (): void => measureWith(languageCode() === 'en' ? null : browserMeasurer());
 
 function showLanguage(): void {
-  const code = spokenCode();
+  const code = languageCode();
   document.documentElement.lang = code === 'en' ? code : languageNow().locale;
   measureAgain();
   useLanguage.setState({ code });
@@ -43,7 +43,7 @@ function showLanguage(): void {
 
 export function followLanguage(): void {
   const { language = 'en' } = document.documentElement.dataset;
-  if (language !== spokenCode()) sayNotLoaded(language);
+  if (language !== languageCode()) reportNotLoaded(language);
   showLanguage();
   document.fonts.addEventListener('loadingdone', measureAgain);
   onLanguageChange(() => {

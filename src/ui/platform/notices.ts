@@ -19,7 +19,7 @@ export interface NoticeButton {
   readonly run: () => void;
 }
 
-export interface Notice {
+export interface PageNotice {
   readonly text: string;
   /** A bold sentence before the text. */
   readonly head?: string;
@@ -49,17 +49,17 @@ export interface Notice {
 }
 
 /** The bar shows the last notice. At most one notice has no topic. */
-export const useNotices = create<{ readonly notices: readonly Notice[] }>()(() => ({
+export const useNotices = create<{ readonly notices: readonly PageNotice[] }>()(() => ({
   notices: [],
 }));
 
-export const noticesNow = (): readonly Notice[] => useNotices.getState().notices;
+export const noticesNow = (): readonly PageNotice[] => useNotices.getState().notices;
 
-const without = (topic: string | undefined): Notice[] =>
+const without = (topic: string | undefined): PageNotice[] =>
   useNotices.getState().notices.filter((notice) => notice.topic !== topic);
 
-export function showNotice(notice: Notice): void {
-  if (notice.givesWay && notice.topic === undefined && passingNotice() !== undefined) return;
+export function showNotice(notice: PageNotice): void {
+  if (notice.givesWay && notice.topic === undefined && transientNotice() !== undefined) return;
   const others = without(notice.topic);
   useNotices.setState({ notices: notice.givesWay ? [notice, ...others] : [...others, notice] });
 }
@@ -68,20 +68,20 @@ export function showNotice(notice: Notice): void {
  * A condition is announced whenever its screen renders, possibly long after it began. Unless it is urgent, it does not
  * displace an error, which may be why the user was sent to this screen.
  */
-export function showCondition(notice: Notice): void {
+export function showCondition(notice: PageNotice): void {
   const isUrgent = notice.tone === 'fault' || notice.cannotClose === true;
   showNotice({ givesWay: !isUrgent && noticesNow().at(-1)?.tone === 'fault', ...notice });
 }
 
 /** Updates the notice with this topic, if there is one. It keeps its position, and does not count as new. */
-export function updateNotice(notice: Notice): void {
+export function updateNotice(notice: PageNotice): void {
   const { notices } = useNotices.getState();
   const place = notices.findIndex(({ topic }) => topic === notice.topic);
   if (place >= 0) useNotices.setState({ notices: notices.with(place, notice) });
 }
 
 /** The notice that has no topic. */
-export const passingNotice = (): Notice | undefined =>
+export const transientNotice = (): PageNotice | undefined =>
   useNotices.getState().notices.find(({ topic }) => topic === undefined);
 
 /** Closes the notice with this topic or, by default, the one that has no topic. */

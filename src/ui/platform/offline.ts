@@ -4,12 +4,12 @@
 import { create } from 'zustand';
 import {
   ENGLISH_CODE,
-  spokenCode,
+  languageCode,
   type LanguageMessage,
 } from '../../browser/protocol/languages.ts';
 import { singleFile } from '../../browser/protocol/single-file.ts';
 import { onLanguageChange } from '../../language/translate.ts';
-import { fetchTheRest } from '../components/later.ts';
+import { fetchTheRest } from '../components/lazy-component.ts';
 import { ownFiles } from './updates.ts';
 import { download } from '../../browser/protocol/downloads.ts';
 import { wallClock } from '../clock/wall-clock.ts';
@@ -27,16 +27,16 @@ export const useOffline = create<Offline>()(() => ({ works: 'not-yet', gone: fal
 const LATER_MS = 3000;
 const KEEP_MS = 12_000;
 
-export function keepPage(): void {
+export function cacheForOffline(): void {
   for (const type of ['online', 'offline'])
     addEventListener(type, () => useOffline.setState({ gone: !navigator.onLine }));
   const isServed = import.meta.env.PROD && singleFile() === undefined;
-  const isKept = isServed && isSecureContext ? hasServiceWorker() : Promise.resolve(false);
+  const isCached = isServed && isSecureContext ? hasServiceWorker() : Promise.resolve(false);
   // Chromium can lose a request while one service worker replaces another, and a failed import stays failed until a reload.
-  const handover = isControlled() ? isKept : Promise.resolve();
+  const handover = isControlled() ? isCached : Promise.resolve();
   wallClock.after(LATER_MS, () => void handover.then(fetchTheRest));
   if (singleFile() !== undefined) useOffline.setState({ works: 'always' });
-  else if (isServed) void keep(isKept);
+  else if (isServed) void cacheFiles(isCached);
 }
 
 /** Without https or in a sandboxed frame, even reading this property throws. */
@@ -48,11 +48,11 @@ function isControlled(): boolean {
   }
 }
 
-async function keep(isKept: Promise<boolean>): Promise<void> {
-  const later = new Promise<void>((resolve) => wallClock.after(KEEP_MS, resolve));
-  if (await isKept) {
-    onLanguageChange(() => void keepLanguage());
-    await keepLanguage();
+async function cacheFiles(isCached: Promise<boolean>): Promise<void> {
+  const delay = new Promise<void>((resolve) => wallClock.after(KEEP_MS, resolve));
+  if (await isCached) {
+    onLanguageChange(() => void cacheLanguage());
+    await cacheLanguage();
     return useOffline.setState({ works: 'always' });
   }
   try {
@@ -60,7 +60,7 @@ async function keep(isKept: Promise<boolean>): Promise<void> {
     const parts = await ownFiles();
     if (parts === null) return;
     if (!isSecureContext) await download(parts.filter(isProgram));
-    await later;
+    await delay;
     await loadRest(parts);
     useOffline.setState({ works: 'until-reload' });
   } catch {
@@ -69,8 +69,8 @@ async function keep(isKept: Promise<boolean>): Promise<void> {
 }
 
 /** The service worker caches a language only on request. */
-async function keepLanguage(): Promise<void> {
-  const language = spokenCode();
+async function cacheLanguage(): Promise<void> {
+  const language = languageCode();
   if (language === ENGLISH_CODE) return;
   const { active } = await navigator.serviceWorker.ready;
   active?.postMessage({ language } satisfies LanguageMessage);
@@ -95,15 +95,15 @@ async function loadRest(parts: readonly string[]): Promise<void> {
 
 /** Whether a service worker has this build's files. */
 async function hasServiceWorker(): Promise<boolean> {
-  const isKept = async () => (await caches.match(import.meta.url, ANY)) !== undefined;
+  const isCached = async () => (await caches.match(import.meta.url, ANY)) !== undefined;
   try {
     const registered = await navigator.serviceWorker.register('./service-worker.js');
     // A browser that forbids service workers may resolve with undefined.
     if ((registered as ServiceWorkerRegistration | undefined) === undefined) return false;
-    if (registered.installing === null && !(await isKept())) await registered.update();
+    if (registered.installing === null && !(await isCached())) await registered.update();
     await endOfInstall(registered.installing ?? registered.waiting);
     registered.active?.postMessage(__BUILD_ID__);
-    return registered.active !== null && (await isKept());
+    return registered.active !== null && (await isCached());
   } catch {
     return false;
   }
@@ -114,10 +114,10 @@ const ANY = { ignoreVary: true };
 /** Resolves once the worker is active or has failed. `serviceWorker.ready` would wait forever after a failure. */
 function endOfInstall(worker: ServiceWorker | null): Promise<void> {
   return new Promise((resolve) => {
-    const look = (): void => {
+    const check = (): void => {
       if (worker === null || ['activated', 'redundant'].includes(worker.state)) resolve();
     };
-    worker?.addEventListener('statechange', look);
-    look();
+    worker?.addEventListener('statechange', check);
+    check();
   });
 }

@@ -8,7 +8,7 @@ export const usePersistence = create<{ readonly granted: boolean }>()(() => ({ g
 
 let asked = false;
 
-async function learn(question: 'persist' | 'persisted'): Promise<void> {
+async function query(question: 'persist' | 'persisted'): Promise<void> {
   try {
     if (await navigator.storage[question]()) usePersistence.setState({ granted: true });
   } catch {
@@ -17,13 +17,13 @@ async function learn(question: 'persist' | 'persisted'): Promise<void> {
 }
 
 /** Checks whether persistence was granted earlier. This never prompts. */
-export const checkPersistence = (): void => void learn('persisted');
+export const checkPersistence = (): void => void query('persisted');
 
 /** Call this after storing something that the user made. */
 export function askToPersist(): void {
   if (asked) return;
   asked = true;
-  void learn('persist');
+  void query('persist');
 }
 
 /** Wraps a session so that it requests persistence when the user first acts on a stored cluster. */

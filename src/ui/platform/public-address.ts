@@ -4,7 +4,7 @@
 import { create } from 'zustand';
 import { paragraph, t } from '../../language/translate.ts';
 import type { Read } from '../../lab/recording/recording-format.ts';
-import { recall, remember, watchOtherTabs } from './memory.ts';
+import { readLocal, writeLocal, watchOtherTabs } from './web-storage.ts';
 
 type Location = Pick<URL, 'port' | 'pathname'>;
 
@@ -20,8 +20,8 @@ const example = (): string => t('Try 192.168.1.20 or https://example.org/loom/.'
 export function readPublicAddress(typed: string, page: Location): Read<{ readonly base: string }> {
   const text = typed.trim();
   const hasScheme = /^[a-z]+:\/\//i.test(text);
-  const whole = hasScheme ? text : `http://${text}`;
-  const url = /\s/.test(text) ? null : parseUrl(whole);
+  const withScheme = hasScheme ? text : `http://${text}`;
+  const url = /\s/.test(text) ? null : parseUrl(withScheme);
   if (url === null || !/^https?:$/.test(url.protocol))
     return {
       ok: false,
@@ -54,7 +54,7 @@ export function parseUrl(text: string, base?: string): URL | null {
 }
 
 function storedText(): string {
-  const typed = recall('localStorage', KEY)?.['typed'];
+  const typed = readLocal('localStorage', KEY)?.['typed'];
   return typeof typed === 'string' ? typed : '';
 }
 
@@ -66,7 +66,7 @@ export const followPublicAddress = (): void =>
   watchOtherTabs(KEY, () => usePublicAddress.setState({ typed: storedText() }));
 
 export function setPublicAddress(typed: string): void {
-  remember('localStorage', KEY, { typed });
+  writeLocal('localStorage', KEY, { typed });
   usePublicAddress.setState({ typed });
 }
 

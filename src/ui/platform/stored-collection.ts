@@ -5,22 +5,22 @@
 import { create, type StoreApi, type UseBoundStore } from 'zustand';
 import { t } from '../../language/translate.ts';
 import {
-  forget,
+  removeLocal,
   itemsOf,
   newKey,
-  noRoomWords,
+  storageFullWords,
   watchOtherTabs,
   writeText,
-  type Item,
-  type Unreadable,
-} from './memory.ts';
+  type LocalItem,
+  type UnreadableItem,
+} from './web-storage.ts';
 import { showNotice } from './notices.ts';
 
 export type ItemRead<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly name: string; readonly reason: string };
 
-export interface Entry<T> extends Item {
+export interface StoredEntry<T> extends LocalItem {
   /** The part of the key after `kind.`. */
   readonly name: string;
   readonly value: T;
@@ -28,34 +28,37 @@ export interface Entry<T> extends Item {
   readonly isStored: boolean;
 }
 
-export interface Contents<T> {
+export interface CollectionContents<T> {
   /** The unstored entries come first, and then the others, last key first. An unchanged item keeps its value's identity. */
-  readonly entries: readonly Entry<T>[];
-  readonly unreadable: readonly Unreadable[];
+  readonly entries: readonly StoredEntry<T>[];
+  readonly unreadable: readonly UnreadableItem[];
 }
 
 interface Options {
   /** The maximum number of stored items. */
   readonly limit?: number;
   /** Items in an earlier release's layout, under keys that start with the kind. They are read in place. */
-  readonly earlier?: { readonly items: () => Item[]; readonly remove?: (item: Item) => void };
+  readonly earlier?: {
+    readonly items: () => LocalItem[];
+    readonly remove?: (item: LocalItem) => void;
+  };
 }
 
-interface Placing {
+interface PutOptions {
   /** The key's suffix, so that the item overwrites any with that name. By default it gets a unique key. */
   readonly name?: string;
   /** Earlier versions. The stored ones are removed only once the new one is stored. */
-  readonly replaces?: readonly Item[];
+  readonly replaces?: readonly LocalItem[];
 }
 
 export interface Collection<T> {
-  readonly use: UseBoundStore<StoreApi<Contents<T>>>;
-  readonly put: (text: string, placing?: Placing) => Put;
+  readonly use: UseBoundStore<StoreApi<CollectionContents<T>>>;
+  readonly put: (text: string, placing?: PutOptions) => PutResult;
   /** Removes copies of one item. Returns a function that undoes it. */
-  readonly remove: (copies: readonly Item[]) => () => void;
+  readonly remove: (copies: readonly LocalItem[]) => () => void;
 }
 
-interface Put extends Item {
+interface PutResult extends LocalItem {
   readonly refusal: 'limit' | 'no-room' | null;
 }
 
@@ -65,14 +68,14 @@ export function storedCollection<T>(
   read: (text: string, name: string) => ItemRead<T>,
   { limit = Infinity, earlier }: Options = {},
 ): Collection<T> {
-  let unstored: readonly Item[] = [];
+  let unstored: readonly LocalItem[] = [];
   let cache = new Map<string, ItemRead<T>>();
 
-  function readAll(): Contents<T> {
+  function readAll(): CollectionContents<T> {
     const before = cache;
     cache = new Map();
-    const entries: Entry<T>[] = [];
-    const unreadable: Unreadable[] = [];
+    const entries: StoredEntry<T>[] = [];
+    const unreadable: UnreadableItem[] = [];
     const stored = [...itemsOf(kind), ...(earlier?.items() ?? [])];
     for (const item of [...unstored, ...stored.filter((each) => !hasKey(unstored, each))]) {
       const id = `${item.key} ${item.text}`;
@@ -90,12 +93,12 @@ export function storedCollection<T>(
   const refresh = (): void => use.setState(readAll());
   watchOtherTabs(kind, refresh);
 
-  function erase(item: Item): void {
-    if (item.key.startsWith(`${kind}.`) || earlier?.remove === undefined) forget(item.key);
+  function erase(item: LocalItem): void {
+    if (item.key.startsWith(`${kind}.`) || earlier?.remove === undefined) removeLocal(item.key);
     else earlier.remove(item);
   }
 
-  function write(item: Item, replaces: readonly Item[], max: number): Put {
+  function write(item: LocalItem, replaces: readonly LocalItem[], max: number): PutResult {
     const { entries, unreadable } = readAll();
     const stored = entries.filter(({ isStored }) => isStored);
     const isNew = ![item, ...replaces].some((each) => hasKey(stored, each));
@@ -130,7 +133,7 @@ export function storedCollection<T>(
           showNotice({
             topic: 'lesson',
             text: t('It is back, but not stored. {reason} It lasts until you close this tab.', {
-              reason: noRoomWords(),
+              reason: storageFullWords(),
             }),
           });
       };
@@ -138,5 +141,5 @@ export function storedCollection<T>(
   };
 }
 
-const hasKey = (items: readonly Item[], { key }: Item): boolean =>
+const hasKey = (items: readonly LocalItem[], { key }: LocalItem): boolean =>
   items.some((item) => item.key === key);

@@ -26,9 +26,9 @@ export async function ownFiles(): Promise<string[] | null> {
 export function watchForUpdates(): void {
   let asking: Promise<unknown> | null = null;
   useUpdates.setState({ isStalled: isStalled() });
-  onDownloads((news) => {
-    if (news !== 'failed') useUpdates.setState({ isStalled: isStalled() });
-    if (news === 'resumed') return;
+  onDownloads((status) => {
+    if (status !== 'failed') useUpdates.setState({ isStalled: isStalled() });
+    if (status === 'resumed') return;
     // Many downloads fail together, and one check is enough.
     asking ??= ownFiles()
       .then(

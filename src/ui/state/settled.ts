@@ -8,7 +8,7 @@
 import { unstable_IdlePriority, unstable_scheduleCallback } from 'scheduler';
 import { isStalled } from '../../browser/protocol/downloads.ts';
 import { pendingWork } from '../../browser/protocol/pending-work.ts';
-import { hurryPostponed, pollNow } from '../clock/timers.ts';
+import { expeditePostponed, pollNow } from '../clock/timers.ts';
 import { wallClock } from '../clock/wall-clock.ts';
 import { isAnythingPlaying } from './cluster/frame-loop.ts';
 
@@ -21,7 +21,7 @@ export async function settled(signal?: AbortSignal): Promise<void> {
   const observer = new MutationObserver((records) => (hasChanged ||= records.some(isChange)));
   observer.observe(document.body, EVERY_CHANGE);
   try {
-    hurryPostponed();
+    expeditePostponed();
     for (;;) {
       const began = wallClock.now();
       const before = unfinishedWork();
@@ -30,7 +30,7 @@ export async function settled(signal?: AbortSignal): Promise<void> {
       await frameRendered();
       // During playback, every frame changes the picture and postpones new work, so waiting for either would never end.
       const isStill = !isAnythingPlaying();
-      if (isStill) hurryPostponed();
+      if (isStill) expeditePostponed();
       const reasons = new Set([...before, ...unfinishedWork()]);
       if (isStill && (hasChanged || hasGlidedSince(began))) reasons.add('drawing');
       if (reasons.size === 0) return;

@@ -1,7 +1,7 @@
 // Tests what the views say about an unavailable leader and about a merging Region, on the real engine.
 
 import { expect, test } from 'vitest';
-import { leaderOf } from '../../projections/topics/cluster/questions.ts';
+import { leaderOf } from '../../projections/topics/cluster/selectors.ts';
 import { overviewOf } from '../../projections/pictures/cluster/overview.ts';
 import { regionStatus } from '../../projections/topics/status/region-status.ts';
 import { statusLabel } from '../../projections/topics/status/status-words.ts';

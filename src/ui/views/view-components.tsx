@@ -3,10 +3,10 @@
 
 import type { ComponentType, ReactNode } from 'react';
 import { familyOf, type ViewName } from '../../projections/pictures/views/names.ts';
-import { later } from '../components/later.ts';
+import { lazily } from '../components/lazy-component.ts';
 import { Loading } from '../components/loading.tsx';
 import type { TextProps, ViewProps } from '../drawing/view-props.ts';
-import { FigureText } from './figures/figure-text.tsx';
+import { FigureText } from './figures/printed-figure.tsx';
 import { InsideText } from './inside/inside-text.tsx';
 import type { PictureProps } from './keys/picture-parts.tsx';
 
@@ -26,11 +26,11 @@ interface ViewParts {
   readonly EventPanel?: ComponentType;
 }
 
-const KeyPicture = later(() => import('./keys/key-picture.tsx'), 'KeyPicture');
-const ClientMapText = later(() => import('./keys/keys-text.tsx'), 'ClientMapText');
-const MapText = later(() => import('./keys/keys-text.tsx'), 'MapText');
-const RowsOnDiskText = later(() => import('./keys/keys-text.tsx'), 'RowsOnDiskText');
-const TraceText = later(() => import('./trace/trace-text.tsx'), 'TraceText');
+const KeyPicture = lazily(() => import('./keys/key-picture.tsx'), 'KeyPicture');
+const ClientMapText = lazily(() => import('./keys/keys-text.tsx'), 'ClientMapText');
+const MapText = lazily(() => import('./keys/keys-text.tsx'), 'MapText');
+const RowsOnDiskText = lazily(() => import('./keys/keys-text.tsx'), 'RowsOnDiskText');
+const TraceText = lazily(() => import('./trace/printed-trace.tsx'), 'TraceText');
 
 const plain = (Drawing: ComponentType<ViewProps>, rest?: Omit<ViewParts, 'draw'>): ViewParts => ({
   draw: (props) => <Drawing {...props} />,
@@ -50,57 +50,59 @@ const ofKeys = (
 });
 
 export const VIEW_PARTS: Readonly<Record<ViewName, ViewParts>> = {
-  logs: figure(later(() => import('./figures/logs/logs-drawing.tsx'), 'LogsView')),
-  election: figure(later(() => import('./figures/election/election-drawing.tsx'), 'ElectionView')),
-  majority: figure(later(() => import('./figures/majority/majority-drawing.tsx'), 'MajorityView')),
+  logs: figure(lazily(() => import('./figures/logs/logs-drawing.tsx'), 'LogsView')),
+  election: figure(lazily(() => import('./figures/election/election-drawing.tsx'), 'ElectionView')),
+  majority: figure(lazily(() => import('./figures/majority/majority-drawing.tsx'), 'MajorityView')),
   timestamps: figure(
-    later(() => import('./figures/timestamps/timestamps-drawing.tsx'), 'TimestampsView'),
+    lazily(() => import('./figures/timestamps/timestamps-drawing.tsx'), 'TimestampsView'),
   ),
-  race: figure(later(() => import('./figures/race/race-drawing.tsx'), 'RaceView')),
-  merge: figure(later(() => import('./figures/merge/merge-drawing.tsx'), 'MergeView')),
-  freshness: figure(later(() => import('./figures/freshness/freshness-view.tsx'), 'FreshnessView')),
+  race: figure(lazily(() => import('./figures/race/race-drawing.tsx'), 'RaceView')),
+  merge: figure(lazily(() => import('./figures/merge/merge-drawing.tsx'), 'MergeView')),
+  freshness: figure(
+    lazily(() => import('./figures/freshness/freshness-view.tsx'), 'FreshnessView'),
+  ),
   ring: CLUSTER,
   weave: CLUSTER,
   inside: plain(
-    later(() => import('./inside/inside-view.tsx'), 'InsideView'),
+    lazily(() => import('./inside/inside-view.tsx'), 'InsideView'),
     { Text: InsideText },
   ),
   steps: plain(
-    later(() => import('./steps/steps-view.tsx'), 'StepsView'),
-    { Text: later(() => import('./steps/steps-text.tsx'), 'StepsText') },
+    lazily(() => import('./steps/steps-view.tsx'), 'StepsView'),
+    { Text: lazily(() => import('./steps/printed-steps.tsx'), 'StepsText') },
   ),
   schedule: plain(
-    later(() => import('./schedule/schedule-view.tsx'), 'ScheduleView'),
-    { Text: later(() => import('./schedule/schedule-view-text.tsx'), 'ScheduleViewText') },
+    lazily(() => import('./schedule/schedule-view.tsx'), 'ScheduleView'),
+    { Text: lazily(() => import('./schedule/schedule-view-text.tsx'), 'ScheduleViewText') },
   ),
   map: ofKeys(
     MapText,
-    later(() => import('./keys/map-view.tsx'), 'MapView'),
+    lazily(() => import('./keys/map-view.tsx'), 'MapView'),
   ),
   versions: ofKeys(
     RowsOnDiskText,
-    later(() => import('./keys/rows-on-disk-view.tsx'), 'RowsOnDiskView'),
+    lazily(() => import('./keys/rows-on-disk-view.tsx'), 'RowsOnDiskView'),
   ),
   'range-or-hash': ofKeys(
     MapText,
-    later(() => import('./keys/range-or-hash-view.tsx'), 'RangeOrHashView'),
+    lazily(() => import('./keys/range-or-hash-view.tsx'), 'RangeOrHashView'),
   ),
   'client-map': ofKeys(
     ClientMapText,
-    later(() => import('./keys/client-map-view.tsx'), 'ClientMapView'),
+    lazily(() => import('./keys/client-map-view.tsx'), 'ClientMapView'),
   ),
   spacetime: plain(
-    later(() => import('./messages/messages-view.tsx'), 'MessagesView'),
-    { EventPanel: later(() => import('./messages/messages-panel.tsx'), 'MessagesPanel') },
+    lazily(() => import('./messages/messages-view.tsx'), 'MessagesView'),
+    { EventPanel: lazily(() => import('./messages/messages-panel.tsx'), 'MessagesPanel') },
   ),
-  calls: plain(later(() => import('./calls/program-stage.tsx'), 'CallsView')),
+  calls: plain(lazily(() => import('./calls/program-stage.tsx'), 'CallsView')),
   trace: plain(
-    later(() => import('./trace/trace-view.tsx'), 'TraceView'),
+    lazily(() => import('./trace/trace-view.tsx'), 'TraceView'),
     { Text: TraceText },
   ),
   compare: plain(
-    later(() => import('./commit-paths/compare-view.tsx'), 'CompareView'),
-    { Panel: later(() => import('./commit-paths/compare-panel.tsx'), 'ComparePanel') },
+    lazily(() => import('./commit-paths/compare-view.tsx'), 'CompareView'),
+    { Panel: lazily(() => import('./commit-paths/compare-panel.tsx'), 'ComparePanel') },
   ),
 };
 

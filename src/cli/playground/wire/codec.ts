@@ -67,9 +67,9 @@ export type Encodable<Name extends MessageName> = {
 };
 
 /** Thrown for a well-formed request that Loom will not serve. The message is for the program's author. */
-export class Refusal extends Error {}
+export class RequestRefusal extends Error {}
 /** Thrown when the bytes are not a valid message of the expected type. */
-export class Malformed extends Error {}
+export class MalformedMessage extends Error {}
 
 /** Every timestamp from before the playground started is mapped to this value. No version is that old. */
 export const BEFORE_START = 1;
@@ -88,7 +88,7 @@ const U64_MAX = 2n ** 64n - 1n;
 const VARINT = 0;
 const DELIMITED = 2;
 
-export interface Field {
+export interface WireField {
   readonly name: string;
   readonly number: number;
   readonly kind: string;
@@ -99,7 +99,7 @@ export interface Field {
 const isMessage = (kind: string): kind is MessageName => Object.hasOwn(MESSAGES, kind);
 const namesOf = (kind: string): readonly string[] | undefined => ENUMS[kind as keyof Enums];
 
-function fieldOf([name, text]: [string, string]): Field {
+function fieldOf([name, text]: [string, string]): WireField {
   const [number = '', type = ''] = text.split(' ');
   const kind = type.replace('[]', '');
   const isDelimited = isMessage(kind) || ['bytes', 'string', 'encoded'].includes(kind);
@@ -114,11 +114,12 @@ const FIELDS = new Map(
   }),
 );
 
-export const fieldsOf = (name: MessageName): readonly Field[] => FIELDS.get(name)!.list;
+export const fieldsOf = (name: MessageName): readonly WireField[] => FIELDS.get(name)!.list;
 
 const snakeCase = (name: string): string => name.replace(/[A-Z]/g, (c) => `_${c.toLowerCase()}`);
 
-export const lacks = (what: string): Refusal => new Refusal(`Loom does not support ${what}.`);
+export const unsupported = (what: string): RequestRefusal =>
+  new RequestRefusal(`Loom does not support ${what}.`);
 
 type Reader = protobuf.Reader;
 type Loose = Record<string, unknown>;
@@ -149,7 +150,7 @@ function skipIsSet(reader: Reader, wireType: number): boolean {
 /** An item takes far more memory than its bytes on the wire, so the size of a message does not bound a list enough. */
 function append(items: unknown[], item: unknown): void {
   if (items.push(item) > LIST_ITEMS_MAX)
-    throw new Refusal(`A list in a message may have at most ${LIST_ITEMS_MAX} items.`);
+    throw new RequestRefusal(`A list in a message may have at most ${LIST_ITEMS_MAX} items.`);
 }
 
 export class Codec {
@@ -167,8 +168,8 @@ export class Codec {
     try {
       return this.#read(name, bytes) as Decoded<Name>;
     } catch (error) {
-      if (error instanceof Refusal) throw error;
-      throw new Malformed(`This is not a valid ${name}: ${(error as Error).message}.`);
+      if (error instanceof RequestRefusal) throw error;
+      throw new MalformedMessage(`This is not a valid ${name}: ${(error as Error).message}.`);
     }
   }
 
@@ -201,11 +202,11 @@ export class Codec {
       const field = byNumber.get(number);
       if (field === undefined) {
         if (skipIsSet(reader, wireType) && !ENVELOPES.has(name))
-          throw lacks(`field ${number} of ${name}`);
+          throw unsupported(`field ${number} of ${name}`);
       } else if (field.kind === 'hint') skipIsSet(reader, wireType);
       else if (field.kind !== 'lacked') this.#readField(reader, field, wireType, message);
       else if (skipIsSet(reader, wireType))
-        throw lacks(`the option ${snakeCase(field.name)} of ${name}`);
+        throw unsupported(`the option ${snakeCase(field.name)} of ${name}`);
     }
     return message;
   }
@@ -224,7 +225,7 @@ export class Codec {
     return blank;
   }
 
-  #readField(reader: Reader, field: Field, wireType: number, message: Loose): void {
+  #readField(reader: Reader, field: WireField, wireType: number, message: Loose): void {
     if (field.isList && message[field.name] === NONE) message[field.name] = [];
     const items = message[field.name] as unknown[];
     if (wireType === field.wireType) {
@@ -263,7 +264,7 @@ export class Codec {
     if (isMessage(kind)) return this.#read(kind, reader.bytes());
     const number = bigintOf(reader);
     const name = namesOf(kind)?.[Number(number)];
-    if (name === undefined) throw lacks(`the value ${number} of ${kind}`);
+    if (name === undefined) throw unsupported(`the value ${number} of ${kind}`);
     return name;
   }
 
@@ -283,7 +284,11 @@ export class Codec {
     }
   }
 
-  #writeValue(writer: protobuf.Writer, { number, kind, wireType }: Field, value: unknown): unknown {
+  #writeValue(
+    writer: protobuf.Writer,
+    { number, kind, wireType }: WireField,
+    value: unknown,
+  ): unknown {
     writer.uint32((number << 3) | wireType);
     switch (kind) {
       case 'bytes':

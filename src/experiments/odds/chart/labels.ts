@@ -2,44 +2,44 @@
 // there is none.
 
 import { textWidth } from '../../../language/text-width.ts';
-import type { Spot, TextMark } from '../../chart/marks.ts';
+import type { ChartPoint, TextMark } from '../../chart/marks.ts';
 
-export interface Box {
+export interface OddsLabelBox {
   readonly left: number;
   readonly right: number;
   readonly top: number;
   readonly bottom: number;
 }
 
-export type Line = Pick<TextMark, 'text' | 'size' | 'fill' | 'isBold'>;
-export type Place = Spot & { readonly anchor: NonNullable<TextMark['anchor']> };
+export type OddsLabelLine = Pick<TextMark, 'text' | 'size' | 'fill' | 'isBold'>;
+export type OddsLabelAnchor = ChartPoint & { readonly anchor: NonNullable<TextMark['anchor']> };
 
 export const LINE_HEIGHT = 1.35;
 const GAP = 3;
 const SHARE_LEFT = { start: 0, middle: 0.5, end: 1 };
 
-function boxOf({ text, size, isBold, x, y, anchor = 'start' }: TextMark): Box {
+function boxOf({ text, size, isBold, x, y, anchor = 'start' }: TextMark): OddsLabelBox {
   const width = textWidth(text, size, isBold);
   const left = x - width * SHARE_LEFT[anchor];
   return { left, right: left + width, top: y - size / 2, bottom: y + size / 2 };
 }
 
-const touch = (a: Box, b: Box): boolean =>
+const overlaps = (a: OddsLabelBox, b: OddsLabelBox): boolean =>
   a.left < b.right + GAP &&
   b.left < a.right + GAP &&
   a.top < b.bottom + GAP &&
   b.top < a.bottom + GAP;
 
-export class Labels {
-  readonly #room: Box;
-  readonly #taken: Box[] = [];
+export class LabelPlacer {
+  readonly #room: OddsLabelBox;
+  readonly #taken: OddsLabelBox[] = [];
 
-  constructor(room: Box) {
+  constructor(room: OddsLabelBox) {
     this.#room = room;
   }
 
   /** Later labels stay out of the box with these corners. */
-  avoid(from: Spot, to: Spot): void {
+  avoid(from: ChartPoint, to: ChartPoint): void {
     this.#taken.push({
       left: Math.min(from.x, to.x),
       right: Math.max(from.x, to.x),
@@ -49,7 +49,7 @@ export class Labels {
   }
 
   /** Each candidate is a position for the label's first line. */
-  place(lines: readonly Line[], places: readonly Place[]): TextMark[] {
+  place(lines: readonly OddsLabelLine[], places: readonly OddsLabelAnchor[]): TextMark[] {
     const tries = places.map((place) =>
       lines.map((line, i): TextMark => ({
         kind: 'text',
@@ -63,16 +63,16 @@ export class Labels {
     return marks;
   }
 
-  #isFree(box: Box): boolean {
+  #isFree(box: OddsLabelBox): boolean {
     const { left, right, top, bottom } = this.#room;
     const isInside =
       box.left >= left && box.right <= right && box.top >= top && box.bottom <= bottom;
-    return isInside && !this.#taken.some((other) => touch(box, other));
+    return isInside && !this.#taken.some((other) => overlaps(box, other));
   }
 }
 
 /** The candidate positions to the right and to the left of a point. */
-export const beside = ({ x, y }: Spot, gap = 12): Place[] => [
+export const beside = ({ x, y }: ChartPoint, gap = 12): OddsLabelAnchor[] => [
   { x: x + gap, y, anchor: 'start' },
   { x: x - gap, y, anchor: 'end' },
 ];

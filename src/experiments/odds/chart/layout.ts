@@ -1,17 +1,17 @@
 // Lays out the odds chart, dividing its space between the curve and the stores' timeline, which share one time axis.
 
 import { scaleLinear, type ScaleLinear } from 'd3';
-import type { Size } from '../../chart/marks.ts';
-import { lanesOf, type Lane } from '../lanes.ts';
+import type { ChartSize } from '../../chart/marks.ts';
+import { lanesOf, type RoleLane } from '../lanes.ts';
 import type { Odds } from '../odds.ts';
 
-export interface Layout extends Size {
+export interface OddsLayout extends ChartSize {
   /** A scale from microseconds to pixels. */
   readonly x: ScaleLinear<number, number>;
   readonly y: ScaleLinear<number, number>;
   readonly left: number;
   readonly textSize: number;
-  readonly lanes: readonly Lane[];
+  readonly lanes: readonly RoleLane[];
   readonly lanesTop: number;
   readonly lanesBottom: number;
   readonly lanePitch: number;
@@ -22,7 +22,7 @@ const AXIS_HEIGHT = 32;
 /** The timeline extends a little beyond the outcome, to show what followed. */
 const AFTERMATH = 0.08;
 
-export function layoutOf(odds: Odds, { width, height }: Size): Layout {
+export function oddsLayoutOf(odds: Odds, { width, height }: ChartSize): OddsLayout {
   const { question, end } = odds.survey;
   const isNarrow = width < NARROW;
   const left = isNarrow ? 40 : 56;

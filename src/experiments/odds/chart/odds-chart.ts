@@ -4,15 +4,15 @@ import { area, groups, line, pairs } from 'd3';
 import { must } from '../../../base/assert.ts';
 import { clippedTo, textWidth, wrapped } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
-import { earlierMark } from '../../../projections/topics/commands/all.ts';
+import { earlierMark } from '../../../projections/topics/commands/command-words.ts';
 import {
   lineMark,
   PILL_HEIGHT,
   pillMarks,
   type Drawing,
-  type Mark,
-  type Size,
-  type Spot,
+  type ChartMark,
+  type ChartSize,
+  type ChartPoint,
 } from '../../chart/marks.ts';
 import { svgText } from '../../chart/svg-text.ts';
 import { shareOf } from '../../statistics.ts';
@@ -22,17 +22,17 @@ import {
   oddsOf,
   settledPoint,
   type Odds,
-  type Point,
-  type Sample,
-  type Step,
+  type OddsPoint,
+  type OddsSample,
+  type OddsStep,
 } from '../odds.ts';
 import { oddsHeading, oddsWords } from '../outcome-words.ts';
-import { beside, Labels, LINE_HEIGHT, type Line } from './labels.ts';
-import { layoutOf, type Layout } from './layout.ts';
+import { beside, LabelPlacer, LINE_HEIGHT, type OddsLabelLine } from './labels.ts';
+import { oddsLayoutOf, type OddsLayout } from './layout.ts';
 import { timelineMarks } from './timeline.ts';
 import { isSetup } from '../../../sim/mark.ts';
 
-const FILE_SIZE: Size = { width: 944, height: 620 };
+const FILE_SIZE: ChartSize = { width: 944, height: 620 };
 /** More commands than this would hide the odds, so only the last ones are drawn. */
 const COMMANDS_MAX = 8;
 /** A step's label is wrapped more and more narrowly until it fits somewhere. */
@@ -40,13 +40,13 @@ const LABEL_WIDTHS = [300, 200, 130, 105];
 /** A narrower label has no room for its note. */
 const NOTE_WIDTH = 200;
 
-const spotAt = ({ x, y }: Layout, at: number, sample: Sample): Spot => ({
+const positionAt = ({ x, y }: OddsLayout, at: number, sample: OddsSample): ChartPoint => ({
   x: x(at),
   y: y(oddsOf(sample)),
 });
 
-const gridMarks = ({ y, left, width, textSize }: Layout): Mark[] =>
-  [0, 0.25, 0.5, 0.75, 1].flatMap((share): Mark[] => [
+const gridMarks = ({ y, left, width, textSize }: OddsLayout): ChartMark[] =>
+  [0, 0.25, 0.5, 0.75, 1].flatMap((share): ChartMark[] => [
     lineMark(
       { x: left, y: y(share) },
       { x: width, y: y(share) },
@@ -63,44 +63,58 @@ const gridMarks = ({ y, left, width, textSize }: Layout): Mark[] =>
     },
   ]);
 
-function curveMarks({ points, runs }: Odds, layout: Layout, labels: Labels): Mark[] {
+function curveMarks({ points, runs }: Odds, layout: OddsLayout, labels: LabelPlacer): ChartMark[] {
   const { x, y } = layout;
-  const spots = points.map((point) => spotAt(layout, point.at, point));
-  for (const [from, to] of pairs(spots)) labels.avoid(from, to);
+  const positions = points.map((point) => positionAt(layout, point.at, point));
+  for (const [from, to] of pairs(positions)) labels.avoid(from, to);
   for (const { at, hits } of points) {
     const { low, high } = shareOf(hits, runs);
     labels.avoid({ x: x(at), y: y(low) }, { x: x(at), y: y(high) });
   }
-  const band = area<Point>(
+  const band = area<OddsPoint>(
     ({ at }) => x(at),
     ({ hits }) => y(shareOf(hits, runs).low),
     ({ hits }) => y(shareOf(hits, runs).high),
   );
-  const curve = line<Spot>(
-    (spot) => spot.x,
-    (spot) => spot.y,
+  const curve = line<ChartPoint>(
+    (position) => position.x,
+    (position) => position.y,
   );
   return [
     { kind: 'path', d: band.digits(1)(points) ?? '', fill: 'election', opacity: 0.15 },
-    { kind: 'path', d: curve.digits(1)(spots) ?? '', stroke: 'election', strokeWidth: 2.5 },
-    ...spots.map((spot): Mark => ({ kind: 'circle', ...spot, radius: 3, fill: 'election' })),
+    { kind: 'path', d: curve.digits(1)(positions) ?? '', stroke: 'election', strokeWidth: 2.5 },
+    ...positions.map((position): ChartMark => ({
+      kind: 'circle',
+      ...position,
+      radius: 3,
+      fill: 'election',
+    })),
   ];
 }
 
-function headMarks(words: string, at: number, { width: room, textSize: size }: Layout): Mark[] {
+function headMarks(
+  words: string,
+  at: number,
+  { width: room, textSize: size }: OddsLayout,
+): ChartMark[] {
   const text = clippedTo(words, size, room - PILL_HEIGHT, true);
   const width = textWidth(text, size, true) + PILL_HEIGHT;
   const x = Math.max(0, Math.min(room - width, at - width / 2));
   return pillMarks(text, size, { x: x + width / 2, y: PILL_HEIGHT / 2 }, width);
 }
 
-function biggestMarks({ survey }: Odds, step: Step, layout: Layout, labels: Labels): Mark[] {
-  const before = spotAt(layout, step.at, step.before);
-  const after = spotAt(layout, step.at, step.after);
+function biggestMarks(
+  { survey: scan }: Odds,
+  step: OddsStep,
+  layout: OddsLayout,
+  labels: LabelPlacer,
+): ChartMark[] {
+  const before = positionAt(layout, step.at, step.before);
+  const after = positionAt(layout, step.at, step.after);
   const top = { x: after.x, y: PILL_HEIGHT / 2 };
   const bottom = { x: after.x, y: layout.lanesBottom };
   labels.avoid(top, bottom);
-  const figure = (sample: Sample, spot: Spot): Mark[] =>
+  const figure = (sample: OddsSample, position: ChartPoint): ChartMark[] =>
     labels.place(
       [
         {
@@ -110,18 +124,23 @@ function biggestMarks({ survey }: Odds, step: Step, layout: Layout, labels: Labe
           isBold: true,
         },
       ],
-      [0, -24, 24, -48, 48].flatMap((shift) => beside({ x: spot.x, y: spot.y + shift })),
+      [0, -24, 24, -48, 48].flatMap((shift) => beside({ x: position.x, y: position.y + shift })),
     );
   return [
     lineMark(top, bottom, { stroke: 'ink', strokeWidth: 1.5 }),
     lineMark(before, after, { stroke: 'election', strokeWidth: 6 }),
-    ...headMarks(t('Biggest step: {draw}', { draw: stepLabel(survey, step) }), after.x, layout),
+    ...headMarks(t('Biggest step: {draw}', { draw: stepLabel(scan, step) }), after.x, layout),
     ...figure(step.before, before),
     ...figure(step.after, after),
   ];
 }
 
-function stepMarks(odds: Odds, step: Step, layout: Layout, labels: Labels): Mark[] {
+function stepMarks(
+  odds: Odds,
+  step: OddsStep,
+  layout: OddsLayout,
+  labels: LabelPlacer,
+): ChartMark[] {
   const size = layout.textSize;
   const settles = settledPoint(odds)?.index === step.after.index;
   const note = t('From here, all {runs, number} runs agree.', { runs: odds.runs });
@@ -129,14 +148,16 @@ function stepMarks(odds: Odds, step: Step, layout: Layout, labels: Labels): Mark
   const top = layout.y(Math.max(oddsOf(step.before), oddsOf(step.after)));
   const bottom = layout.y(Math.min(oddsOf(step.before), oddsOf(step.after)));
   for (const room of LABEL_WIDTHS) {
-    const lines = wrapped(stepLabel(odds.survey, step), size, room).map((text): Line => ({
+    const lines = wrapped(stepLabel(odds.survey, step), size, room).map((text): OddsLabelLine => ({
       text,
       size,
       fill: 'ink2',
       isBold: settles,
     }));
     if (settles && room >= NOTE_WIDTH)
-      lines.push(...wrapped(note, size, room).map((text): Line => ({ text, size, fill: 'muted' })));
+      lines.push(
+        ...wrapped(note, size, room).map((text): OddsLabelLine => ({ text, size, fill: 'muted' })),
+      );
     const heights = [top + 22, top + 10, top - lines.length * size * LINE_HEIGHT, bottom + 22];
     const marks = labels.place(
       lines,
@@ -147,23 +168,27 @@ function stepMarks(odds: Odds, step: Step, layout: Layout, labels: Labels): Mark
   return [];
 }
 
-function commandMarks({ survey }: Odds, layout: Layout, labels: Labels): Mark[] {
-  const { recording, first } = survey.question;
+function commandMarks(
+  { survey: scan }: Odds,
+  layout: OddsLayout,
+  labels: LabelPlacer,
+): ChartMark[] {
+  const { recording, first } = scan.question;
   const commands = recording.commands
     .slice(first.commands)
-    .filter((timed) => timed.at <= survey.end.at && !isSetup(timed));
+    .filter((timed) => timed.at <= scan.end.at && !isSetup(timed));
   // Commands of one type at one instant share a label, because their lines would coincide.
   return groups(commands, ({ at, command }) => `${at} ${command.type}`)
     .slice(-COMMANDS_MAX)
     .toReversed()
     .flatMap(([, [timed, ...others]]) => {
       const { at, command } = must(timed, 'a command');
-      const { text, kind } = earlierMark(survey, at, command);
+      const { text, kind } = earlierMark(scan, at, command);
       const more = others.length === 0 ? [] : [t('and {count} more', { count: others.length })];
       const fill = kind === 'fault' ? 'fault-text' : 'muted';
       const x = layout.x(at);
       const places = [18, 38, 58, 78].flatMap((rise) => beside({ x, y: layout.y(0) - rise }, 6));
-      const lines = [text, ...more].map((each): Line => ({
+      const lines = [text, ...more].map((each): OddsLabelLine => ({
         text: each,
         size: layout.textSize,
         fill,
@@ -183,9 +208,9 @@ function commandMarks({ survey }: Odds, layout: Layout, labels: Labels): Mark[] 
     });
 }
 
-export function oddsChart(odds: Odds, size: Size): Drawing {
-  const layout = layoutOf(odds, size);
-  const labels = new Labels({
+export function oddsChart(odds: Odds, size: ChartSize): Drawing {
+  const layout = oddsLayoutOf(odds, size);
+  const labels = new LabelPlacer({
     left: layout.left,
     right: size.width,
     top: PILL_HEIGHT,

@@ -2,23 +2,23 @@
 
 import { t } from '../../../language/translate.ts';
 import { nodeName } from '../../../projections/state/format.ts';
-import { lineMark, type Look, type Mark, type Paint } from '../../chart/marks.ts';
-import { regionShown, type Lane, type Stretch } from '../lanes.ts';
+import { lineMark, type ChartMarkStyle, type ChartMark, type Paint } from '../../chart/marks.ts';
+import { regionShown, type RoleLane, type RoleInterval } from '../lanes.ts';
 import { biggestStep, type Odds } from '../odds.ts';
 import { outcomeWords } from '../outcome-words.ts';
 import { timeoutsAt } from '../rivals.ts';
-import { beside, Labels } from './labels.ts';
-import type { Layout } from './layout.ts';
+import { beside, LabelPlacer } from './labels.ts';
+import type { OddsLayout } from './layout.ts';
 
-interface RoleLook {
-  readonly look: Look;
+interface RoleStyle {
+  readonly look: ChartMarkStyle;
   readonly ink: Paint;
   readonly word: () => string;
 }
 
-const STOPPED: Look = { fill: 'paper', stroke: 'line2', dash: [4, 3] };
+const STOPPED: ChartMarkStyle = { fill: 'paper', stroke: 'line2', dash: [4, 3] };
 
-const ROLES: Readonly<Record<Exclude<Stretch['role'], 'none'>, RoleLook>> = {
+const ROLES: Readonly<Record<Exclude<RoleInterval['role'], 'none'>, RoleStyle>> = {
   follower: { look: { fill: 'cloth' }, ink: 'ink2', word: () => t('follower') },
   asking: { look: { fill: 'election-text' }, ink: 'paper', word: () => t('asks for votes') },
   leader: { look: { fill: 'ink' }, ink: 'paper', word: () => t('leader') },
@@ -47,19 +47,24 @@ function ringsOf(odds: Odds): Ring[] {
   }));
 }
 
-function stretchMarks(
-  { role, from, to }: Stretch,
+function intervalMarks(
+  { role, from, to }: RoleInterval,
   y: number,
   ring: Ring | undefined,
-  layout: Layout,
-): Mark[] {
+  layout: OddsLayout,
+): ChartMark[] {
   const { x, lanePitch, textSize } = layout;
   if (role === 'none' || x(to) === x(from)) return [];
   const { look, ink: fill, word } = ROLES[role];
   const height = Math.max(13, lanePitch * 0.72);
   const size = Math.min(13, textSize);
-  const labels = new Labels({ left: x(from), right: x(to) - 2, top: -Infinity, bottom: Infinity });
-  const marks: Mark[] = [
+  const labels = new LabelPlacer({
+    left: x(from),
+    right: x(to) - 2,
+    top: -Infinity,
+    bottom: Infinity,
+  });
+  const marks: ChartMark[] = [
     { kind: 'rect', x: x(from), y: y - height / 2, width: x(to) - x(from), height, ...look },
   ];
   if (ring !== undefined) {
@@ -76,13 +81,13 @@ function stretchMarks(
 }
 
 function laneMarks(
-  { store, stretches }: Lane,
+  { store, stretches }: RoleLane,
   y: number,
   rings: readonly Ring[],
-  layout: Layout,
-): Mark[] {
+  layout: OddsLayout,
+): ChartMark[] {
   const ring = rings.find(({ node }) => node === store);
-  const marks: Mark[] = [
+  const marks: ChartMark[] = [
     {
       kind: 'text',
       x: layout.left - 8,
@@ -93,7 +98,7 @@ function laneMarks(
       anchor: 'end',
       isBold: true,
     },
-    ...stretches.flatMap((stretch) => stretchMarks(stretch, y, ring, layout)),
+    ...stretches.flatMap((interval) => intervalMarks(interval, y, ring, layout)),
   ];
   if (ring !== undefined)
     marks.push({
@@ -108,8 +113,8 @@ function laneMarks(
   return marks;
 }
 
-function axisMarks({ x, width, lanesBottom, textSize }: Layout): Mark[] {
-  return x.ticks(width / 110).flatMap((at): Mark[] => [
+function axisMarks({ x, width, lanesBottom, textSize }: OddsLayout): ChartMark[] {
+  return x.ticks(width / 110).flatMap((at): ChartMark[] => [
     lineMark({ x: x(at), y: lanesBottom }, { x: x(at), y: lanesBottom + 5 }, { stroke: 'line2' }),
     {
       kind: 'text',
@@ -123,13 +128,13 @@ function axisMarks({ x, width, lanesBottom, textSize }: Layout): Mark[] {
   ]);
 }
 
-function headMarks(odds: Odds, { x, width, lanesTop, textSize: size }: Layout): Mark[] {
+function headMarks(odds: Odds, { x, width, lanesTop, textSize: size }: OddsLayout): ChartMark[] {
   const { roles, shownAt, question } = odds.survey;
   const region = regionShown(odds);
   const hasOthers = roles.some((change) => change.region !== null && change.region !== region);
   const title = hasOthers && region !== null ? t('Region {region}', { region }) : t('This run');
   const y = lanesTop - 10;
-  const labels = new Labels({ left: 0, right: width, top: 0, bottom: Infinity });
+  const labels = new LabelPlacer({ left: 0, right: width, top: 0, bottom: Infinity });
   const marks = labels.place(
     [{ text: title, size, fill: 'ink', isBold: true }],
     [{ x: 0, y, anchor: 'start' }],
@@ -144,7 +149,7 @@ function headMarks(odds: Odds, { x, width, lanesTop, textSize: size }: Layout): 
   ];
 }
 
-export function timelineMarks(odds: Odds, layout: Layout): Mark[] {
+export function timelineMarks(odds: Odds, layout: OddsLayout): ChartMark[] {
   const { lanes, lanesTop, lanePitch } = layout;
   const rings = ringsOf(odds);
   return [

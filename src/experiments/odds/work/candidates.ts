@@ -2,15 +2,15 @@
 // violations.
 
 import type { World } from '../../../projections/state/world.ts';
-import { earlierMark } from '../../../projections/topics/commands/all.ts';
+import { earlierMark } from '../../../projections/topics/commands/command-words.ts';
 import { InvariantMonitor } from '../../../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
-import type { Candidate, Operation, Vote } from './outcome.ts';
-import { VoteWatch } from './watches.ts';
+import type { TimedOutcome, FailedOpOutcome, SplitVoteOutcome } from './outcome.ts';
+import { VoteWatcher } from './outcome-watchers.ts';
 
-function operationsIn(records: readonly JournalRecord[]): Candidate[] {
-  const operations: Operation[] = [];
+function operationsIn(records: readonly JournalRecord[]): TimedOutcome[] {
+  const operations: FailedOpOutcome[] = [];
   const failures = new Map<number, Micros>();
   for (const { at, event } of records) {
     if (event.type === 'client/op-ended' && event.outcome.status !== 'ok')
@@ -28,14 +28,14 @@ const isFault = (world: World, { at, event }: JournalRecord): boolean =>
   event.type === 'command/given' && earlierMark(world, at, event.command).kind === 'fault';
 
 interface Election {
-  readonly outcome: Vote;
-  readonly watch: VoteWatch;
+  readonly outcome: SplitVoteOutcome;
+  readonly watch: VoteWatcher;
   readonly beganAt: Micros;
   lastAt: Micros;
 }
 
 /** In another run a vote happens at another time, so it is identified as the first after a fault or after the previous vote. */
-export function votesIn(records: readonly JournalRecord[], world: World): Candidate[] {
+export function votesIn(records: readonly JournalRecord[], world: World): TimedOutcome[] {
   const elections: Election[] = [];
   const newest = new Map<RegionId, Election>();
   let faultAt = 0;
@@ -51,8 +51,8 @@ export function votesIn(records: readonly JournalRecord[], world: World): Candid
       continue;
     }
     const since = last === undefined ? 0 : Math.max(faultAt, last.lastAt + 1);
-    const outcome: Vote = { kind: 'split-vote', region, term, since };
-    const election = { outcome, watch: new VoteWatch(outcome), beganAt: at, lastAt: at };
+    const outcome: SplitVoteOutcome = { kind: 'split-vote', region, term, since };
+    const election = { outcome, watch: new VoteWatcher(outcome), beganAt: at, lastAt: at };
     election.watch.take([record]);
     elections.push(election);
     newest.set(region, election);
@@ -63,8 +63,8 @@ export function votesIn(records: readonly JournalRecord[], world: World): Candid
   }));
 }
 
-function winsIn(records: readonly JournalRecord[], world: World): Candidate[] {
-  const wins: Candidate[] = [];
+function winsIn(records: readonly JournalRecord[], world: World): TimedOutcome[] {
+  const wins: TimedOutcome[] = [];
   const wonAt = new Map<RegionId, Micros>();
   let faultAt = 0;
   for (const record of records) {
@@ -80,13 +80,13 @@ function winsIn(records: readonly JournalRecord[], world: World): Candidate[] {
   return wins;
 }
 
-const violationsIn = (records: readonly JournalRecord[]): Candidate[] =>
+const violationsIn = (records: readonly JournalRecord[]): TimedOutcome[] =>
   new InvariantMonitor()
     .observe(records)
     .map(({ name, at }) => ({ outcome: { kind: 'broken-rule', name }, at }));
 
 /** The most serious kind comes last. */
-export const candidatesIn = (records: readonly JournalRecord[], world: World): Candidate[] => [
+export const candidatesIn = (records: readonly JournalRecord[], world: World): TimedOutcome[] => [
   ...winsIn(records, world),
   ...operationsIn(records),
   ...votesIn(records, world),

@@ -8,16 +8,16 @@ import { fitConversion } from '../../../lab/what-if/conversion.ts';
 import { Conductor, type ConductorOptions } from '../../../sim/conductor.ts';
 import { actionAround } from '../../../sim/mark.ts';
 import { memoryHosts, type MemoryHosts } from '../../../sim/memory-hosts.ts';
-import { keyAt, rebase, withoutKeys, type Place } from '../../../sim/rebase.ts';
+import { keyAt, rebase, withoutKeys, type HistoryPosition } from '../../../sim/rebase.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { planOf, type Recording, type TimedCommand } from '../../../sim/recording.ts';
 import { replayOn } from '../../../sim/replay.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { counterpartOf, drawnValue, drawsIn } from './draws.ts';
 import { outcomeName } from './outcome.ts';
-import type { Question } from './survey.ts';
-import type { Moment } from './trace.ts';
-import { newWatch, resultOf, type Watch } from './watches.ts';
+import type { OddsQuestion } from './scan-run.ts';
+import type { DrawPoint } from './trace.ts';
+import { newWatcher, resultOf, type OutcomeWatcher } from './outcome-watchers.ts';
 
 /** Every moment uses the same seeds, which keeps quiet intervals flat. They are far from the seeds that people type. */
 const FIRST_SEED = 1_000_001;
@@ -28,7 +28,7 @@ interface Checkpoint {
   readonly saved: Plain | null;
   readonly images: NonNullable<Recording['base']>;
   readonly commands: readonly TimedCommand[];
-  readonly watch: Watch;
+  readonly watch: OutcomeWatcher;
 }
 
 type Listener = Pick<ConductorOptions, 'onRecords' | 'isHashed'>;
@@ -45,7 +45,11 @@ async function resume(
   return { conductor: await starting, hosts };
 }
 
-async function replayed(recording: Recording, from: Checkpoint, to: Moment): Promise<Checkpoint> {
+async function replayed(
+  recording: Recording,
+  from: Checkpoint,
+  to: DrawPoint,
+): Promise<Checkpoint> {
   if (to.records === 0) return from;
   const watch = from.watch.copy();
   const { conductor, hosts } = await resume(recording, from, {
@@ -57,23 +61,23 @@ async function replayed(recording: Recording, from: Checkpoint, to: Moment): Pro
 }
 
 /** Each thread caches the checkpoint at which the search begins, and the one that it used last. */
-let kept: { key: string; first: Checkpoint; last: Checkpoint; records: number } | null = null;
+let cached: { key: string; first: Checkpoint; last: Checkpoint; records: number } | null = null;
 
-async function checkpointAt(question: Question, moment: Moment): Promise<Checkpoint> {
+async function checkpointAt(question: OddsQuestion, moment: DrawPoint): Promise<Checkpoint> {
   const { recording, hash, outcome } = question;
   const key = [hash, recording.edition, outcomeName(outcome)].join();
-  const own = kept?.key === key ? kept : null;
+  const own = cached?.key === key ? cached : null;
   if (own?.records === moment.records) return own.last;
   const start = {
     saved: null,
     images: recording.base ?? [],
     commands: [],
-    watch: newWatch(outcome, recording),
+    watch: newWatcher(outcome, recording),
   };
   const first = own?.first ?? (await replayed(recording, start, question.first));
   const from = own !== null && own.records < moment.records ? own.last : first;
   const last = await replayed(recording, from, moment);
-  kept = { key, first, last, records: moment.records };
+  cached = { key, first, last, records: moment.records };
   return last;
 }
 
@@ -98,13 +102,13 @@ async function fork(
 async function proceed<Timed extends TimedCommand>(
   conductor: Conductor,
   commands: readonly Timed[],
-  end: Place,
+  end: HistoryPosition,
   {
     isDone = () => false,
     onGiving,
   }: { isDone?: () => boolean; onGiving?: (timed: Timed) => void } = {},
 ): Promise<boolean> {
-  const reach = async (place: Place): Promise<boolean> => {
+  const reach = async (place: HistoryPosition): Promise<boolean> => {
     if (isDone() || (await conductor.advance(place.at - 1, isDone, 'window'))) return false;
     await conductor.advanceBefore(keyAt(place));
     conductor.moveTo(place.at);
@@ -116,8 +120,8 @@ async function proceed<Timed extends TimedCommand>(
     if (timed.command.type === 'reseed') continue;
     if (timed.at > end.at || !(await reach(timed))) break;
     onGiving?.(timed);
-    const given = await conductor.give(withoutKeys(timed.command), { mark: timed.mark });
-    hasSkipped ||= !given.ok;
+    const result = await conductor.give(withoutKeys(timed.command), { mark: timed.mark });
+    hasSkipped ||= !result.ok;
   }
   await reach(end);
   return hasSkipped;
@@ -160,20 +164,24 @@ async function fitted(
 }
 
 /** The continuations of one moment are numbered from 0. */
-export interface Batch {
-  readonly question: Question;
-  readonly moment: Moment;
+export interface OddsBatch {
+  readonly question: OddsQuestion;
+  readonly moment: DrawPoint;
   readonly runs: readonly number[];
 }
 
-export interface Continued {
+export interface ContinuationResult {
   /** Null if the condition could not be evaluated. */
   readonly holds: boolean | null;
   /** Whether a later command no longer applied. */
   readonly hasSkipped: boolean;
 }
 
-export async function continueRuns({ question, moment, runs }: Batch): Promise<Continued[]> {
+export async function continueRuns({
+  question,
+  moment,
+  runs,
+}: OddsBatch): Promise<ContinuationResult[]> {
   const { recording, horizon } = question;
   const checkpoint = await checkpointAt(question, moment);
   const play = async (run: number, later: readonly TimedCommand[]) => {
@@ -188,7 +196,7 @@ export async function continueRuns({ question, moment, runs }: Batch): Promise<C
     const result = resultOf(watch, conductor.now);
     return { holds: result.ok ? result.holds : null, hasSkipped, until: conductor.now };
   };
-  const continued: Continued[] = [];
+  const continued: ContinuationResult[] = [];
   for (const run of runs) {
     // Fitting is slow, and most outcomes are known before any conversion.
     const plain = await play(run, recording.commands.slice(moment.commands));
@@ -200,7 +208,9 @@ export async function continueRuns({ question, moment, runs }: Batch): Promise<C
 }
 
 /** Returns what each continuation drew in place of the draws of the `next` moment. */
-export async function redraw(job: Batch & { readonly next: Moment }): Promise<(number | null)[][]> {
+export async function redraw(
+  job: OddsBatch & { readonly next: DrawPoint },
+): Promise<(number | null)[][]> {
   const { question, moment, next } = job;
   const checkpoint = await checkpointAt(question, moment);
   const between = question.recording.commands.slice(moment.commands, next.commands);
@@ -219,7 +229,7 @@ export async function redraw(job: Batch & { readonly next: Moment }): Promise<(n
   return values;
 }
 
-export type Continuation = Omit<Batch, 'runs'> & { readonly run: number };
+export type Continuation = Omit<OddsBatch, 'runs'> & { readonly run: number };
 
 /** Returns one continuation as the text of a recording, with its hash. */
 export async function recordContinuation({ question, moment, run }: Continuation): Promise<string> {

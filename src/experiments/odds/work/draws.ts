@@ -5,14 +5,14 @@ import { linkKey, type World } from '../../../projections/state/world.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';
 import { isPdNode, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
-import type { Message } from '../../../tikv/node/message.ts';
+import type { NodeMessage } from '../../../tikv/node/message.ts';
 
 export type Draw = { readonly node: NodeId } & (
   | { readonly kind: 'timeout'; readonly region: RegionId; readonly ticks: number }
   | {
       readonly kind: 'message';
       readonly to: NodeId;
-      readonly message: Message;
+      readonly message: NodeMessage;
       /** The delay, or null if the message was lost. */
       readonly delay: Micros | null;
     }
@@ -97,7 +97,7 @@ function couldDiffer(draw: Draw, { links, settings }: World): boolean {
 }
 
 /** A cut link loses every message, so only the time of the loss is random. */
-function onItsLink(draw: Draw, { links }: World): Draw {
+function withCutLinks(draw: Draw, { links }: World): Draw {
   const isCut = draw.kind === 'message' && links[linkKey(draw.node, draw.to)]?.cut === true;
   return isCut ? { kind: 'cut', node: draw.node } : draw;
 }
@@ -105,7 +105,7 @@ function onItsLink(draw: Draw, { links }: World): Draw {
 /** Returns the draws that could have had another result. `world` is the state after the records. */
 export const openDrawsIn = (records: readonly JournalRecord[], world: World): Draw[] =>
   drawsIn(records)
-    .map((draw) => onItsLink(draw, world))
+    .map((draw) => withCutLinks(draw, world))
     .filter((draw) => couldDiffer(draw, world));
 
 /** The result as a number, for comparing it with other results of the same draw. */

@@ -6,7 +6,7 @@ import type { Expression, Vocabulary } from '../../../base/expression.ts';
 import { placedMistakeWords } from '../../../lab/conditions/evaluation.ts';
 import { JournalTail } from '../../../lab/conditions/journal-tail.ts';
 import { unknownFields } from '../../../lab/conditions/unknown-fields.ts';
-import { vocabularyOf, type Seen } from '../../../lab/conditions/vocabulary.ts';
+import { vocabularyOf, type ConditionContext } from '../../../lab/conditions/vocabulary.ts';
 import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { suggestion } from '../../../projections/state/format.ts';
@@ -20,7 +20,7 @@ import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
  * The outcome of a split vote: the Region's first election at or after `since` has several candidates and no winner.
  * `term` is that election's term in the original run.
  */
-export interface Vote {
+export interface SplitVoteOutcome {
   readonly kind: 'split-vote';
   readonly region: RegionId;
   readonly term: number;
@@ -31,7 +31,7 @@ export interface Vote {
  * The outcome in which `store` wins: it is the first leader that the Region elects at or after `since`. `term` is the
  * term that it won in the original run.
  */
-export interface Win extends Omit<Vote, 'kind'> {
+export interface ElectedOutcome extends Omit<SplitVoteOutcome, 'kind'> {
   readonly kind: 'elected';
   readonly store: NodeId;
 }
@@ -40,7 +40,7 @@ export interface Win extends Omit<Vote, 'kind'> {
  * The outcome in which a client operation fails. Another run may number its operations differently, so the operation is
  * identified by the time of its request (`at`) and its position among the requests of that instant (`rank`).
  */
-export interface Operation {
+export interface FailedOpOutcome {
   readonly kind: 'failed-op';
   readonly op: number;
   readonly request: ClientRequest;
@@ -48,23 +48,23 @@ export interface Operation {
   readonly rank: number;
 }
 
-export type Outcome =
-  | Vote
-  | Win
-  | Operation
+export type RunOutcome =
+  | SplitVoteOutcome
+  | ElectedOutcome
+  | FailedOpOutcome
   /** The invariant called `name` is violated. If `name` is null, a violation of any invariant counts. */
   | { readonly kind: 'broken-rule'; readonly name: string | null }
   | { readonly kind: 'condition'; readonly text: string; readonly expression: Expression };
 
 /** A possible outcome of a run. `at` is the time at which it happened, or null if it did not happen. */
-export interface Candidate {
-  readonly outcome: Outcome;
+export interface TimedOutcome {
+  readonly outcome: RunOutcome;
   readonly at: Micros | null;
 }
 
 const NAMED: readonly string[] = ['broken-rule', 'split-vote', 'failed-op', 'elected'];
 
-export function outcomeName(outcome: Outcome): string {
+export function outcomeName(outcome: RunOutcome): string {
   switch (outcome.kind) {
     case 'split-vote':
     case 'elected':
@@ -79,7 +79,7 @@ export function outcomeName(outcome: Outcome): string {
 }
 
 /** Parses an outcome. If several candidates match, it picks the last one that happened, or the last one if none did. */
-export function readOutcome(text: string, candidates: readonly Candidate[]): Read<Candidate> {
+export function readOutcome(text: string, candidates: readonly TimedOutcome[]): Read<TimedOutcome> {
   const [kind = '', detail = null] = text.split(':');
   if (!NAMED.includes(kind)) return readCondition(text);
   const fitting = candidates.filter(({ outcome }) =>
@@ -100,7 +100,7 @@ export function readOutcome(text: string, candidates: readonly Candidate[]): Rea
   );
 }
 
-function readUnbrokenRule(name: string | null): Read<Candidate> {
+function readUnbrokenRule(name: string | null): Read<TimedOutcome> {
   const names = allJudges().map((judge) => judge.name);
   if (name === null || names.includes(name))
     return { ok: true, outcome: { kind: 'broken-rule', name }, at: null };
@@ -117,14 +117,14 @@ function readUnbrokenRule(name: string | null): Read<Candidate> {
  * which tests whether an invariant has been violated.
  */
 export function conditionVocabulary(
-  seen: Seen,
+  seen: ConditionContext,
   verdicts: () => readonly InvariantStatus[],
 ): Vocabulary {
   const known = vocabularyOf(seen);
   return { ...known, functions: { ...known.functions, broken: brokenFunction(verdicts) } };
 }
 
-export function readCondition(text: string): Read<Candidate> {
+export function readCondition(text: string): Read<TimedOutcome> {
   const seen = { world: newWorld(), journal: new JournalTail(), now: () => 0 };
   const vocabulary = conditionVocabulary(seen, () => []);
   const parsed = parseExpression(text, vocabulary);

@@ -3,17 +3,24 @@
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 
-export type Role = 'follower' | 'asking' | 'leader' | 'down' | 'paused' | 'resumed' | 'none';
+export type TimelineRole =
+  | 'follower'
+  | 'asking'
+  | 'leader'
+  | 'down'
+  | 'paused'
+  | 'resumed'
+  | 'none';
 
 export interface RoleChange {
   readonly at: Micros;
   readonly node: NodeId;
   /** The Region, or null if the change affects the whole store. */
   readonly region: RegionId | null;
-  readonly role: Role;
+  readonly role: TimelineRole;
 }
 
-const ROLES: Readonly<Partial<Record<LoomEvent['type'], Role>>> = {
+const ROLES: Readonly<Partial<Record<LoomEvent['type'], TimelineRole>>> = {
   'raftstore/peer-started': 'follower',
   'raftstore/peer-destroyed': 'none',
   'raft/became-follower': 'follower',

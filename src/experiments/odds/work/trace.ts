@@ -3,35 +3,35 @@
 import { foldRecord } from '../../../projections/fold/fold.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { Conductor } from '../../../sim/conductor.ts';
-import { isBefore } from '../../../sim/key.ts';
+import { isBefore } from '../../../sim/input-key.ts';
 import { memoryHosts } from '../../../sim/memory-hosts.ts';
-import { keyAt, type Place } from '../../../sim/rebase.ts';
+import { keyAt, type HistoryPosition } from '../../../sim/rebase.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { planOf, type Recording } from '../../../sim/recording.ts';
 import { openDrawsIn, type Draw } from './draws.ts';
-import { firstWorld } from './watches.ts';
+import { firstWorld } from './outcome-watchers.ts';
 
 /** A position in a run, right after the input or command that made `draws`, with the number of commands and records so far. */
-export interface Moment extends Place {
+export interface DrawPoint extends HistoryPosition {
   readonly commands: number;
   readonly records: number;
   readonly draws: readonly Draw[];
 }
 
 /** Nodes make random draws while they boot, so the first point is before the cluster starts. */
-const BEFORE_START: Moment = { at: 0, after: null, commands: 0, records: 0, draws: [] };
+const BEFORE_START: DrawPoint = { at: 0, after: null, commands: 0, records: 0, draws: [] };
 
-export interface Trace {
+export interface RunTrace {
   /** Commands are issued at their recorded times, as in a rebase, so this recording always replays to `hash`. */
   readonly recording: Recording;
   readonly hash: string;
   readonly records: readonly JournalRecord[];
-  readonly moments: readonly Moment[];
+  readonly moments: readonly DrawPoint[];
   readonly world: World;
 }
 
 /** Returns null as soon as the journal has more than `recordsMax` records. */
-export async function traceOf(recording: Recording, recordsMax: number): Promise<Trace | null> {
+export async function traceOf(recording: Recording, recordsMax: number): Promise<RunTrace | null> {
   const world = firstWorld(recording);
   const records: JournalRecord[] = [];
   const moments = [BEFORE_START];
@@ -48,7 +48,7 @@ export async function traceOf(recording: Recording, recordsMax: number): Promise
     if (draws.length > 0)
       moments.push({ ...conductor.stand, commands, records: records.length, draws });
   };
-  const reach = async (place: Place): Promise<boolean> => {
+  const reach = async (place: HistoryPosition): Promise<boolean> => {
     const until = keyAt(place);
     while (isBefore(conductor.nextKey() ?? until, until)) {
       await conductor.step();

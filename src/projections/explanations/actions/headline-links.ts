@@ -3,10 +3,10 @@
 import { t } from '../../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
-import { operation } from '../../topics/cluster/questions.ts';
+import { operation } from '../../topics/cluster/selectors.ts';
 import { isStaleRead } from '../../topics/transactions/staleness.ts';
 import { txnOf } from '../../topics/transactions/transaction.ts';
-import type { Claim, Kind, Told } from '../narrator/told.ts';
+import type { Claim, NarrationKind, Narration } from '../narrator/narration.ts';
 
 const LABELS = {
   election: () => t('See the election'),
@@ -19,7 +19,7 @@ const LABELS = {
 } as const;
 
 type Figure = keyof typeof LABELS;
-type Subject = Kind | Extract<Claim, { type: 'event' }>['event'];
+type Subject = NarrationKind | Extract<Claim, { type: 'event' }>['event'];
 
 const EXPLAINED: readonly (readonly [Figure, readonly Subject[]])[] = [
   [
@@ -90,8 +90,8 @@ export interface HeadlineLinks {
   readonly region: RegionId | null;
 }
 
-export function headlineLinks(world: World, told: Told): HeadlineLinks {
-  const { claims } = told;
+export function headlineLinks(world: World, narration: Narration): HeadlineLinks {
+  const { claims } = narration;
   const [region = null] = claims.flatMap((claim) => {
     if (claim.type === 'operator') return world.pd.operators[claim.id]?.plan.regionId ?? [];
     return 'region' in claim ? claim.region : [];
@@ -99,17 +99,17 @@ export function headlineLinks(world: World, told: Told): HeadlineLinks {
   const [discardedAt] = claims.flatMap((claim) =>
     claim.type === 'event' && claim.event === 'discarded' ? claim.at : [],
   );
-  const name = figureOf(world, told);
+  const name = figureOf(world, narration);
   // Of two competing transfers, the one that had to wait or start over needs the explanation.
   const loser = txnOf(world, claims.find((claim) => claim.type === 'met')?.startTs ?? -1);
   const op = loser?.move ? loser.lastOp : claims.find((claim) => claim.type === 'op')?.op;
-  const asked = operation(world, op ?? -1);
+  const clientOp = operation(world, op ?? -1);
   return {
-    why: asked ? { type: 'operation', op: asked.op } : subjectOf(world, claims, region),
+    why: clientOp ? { type: 'operation', op: clientOp.op } : subjectOf(world, claims, region),
     figure: name
       ? { name, label: LABELS[name](), at: discardedAt === undefined ? null : discardedAt - 1 }
       : null,
-    region: region ?? asked?.region ?? null,
+    region: region ?? clientOp?.region ?? null,
   };
 }
 
@@ -133,14 +133,15 @@ function subjectOf(
   return node === undefined ? null : { type: 'node', node };
 }
 
-function figureOf(world: World, { kind, claims }: Told): Figure | undefined {
+function figureOf(world: World, { kind, claims }: Narration): Figure | undefined {
   const subjects: Subject[] = [kind];
   for (const claim of claims) {
     if (claim.type === 'stranded' || claim.type === 'discarded') return 'logs';
     if (claim.type === 'event' && (kind === 'news' || kind === 'moving'))
       subjects.unshift(claim.event);
-    const asked = claim.type === 'op' && claim.is !== 'failed' ? operation(world, claim.op) : null;
-    if (asked && isStaleRead(asked.request)) return 'freshness';
+    const clientOp =
+      claim.type === 'op' && claim.is !== 'failed' ? operation(world, claim.op) : null;
+    if (clientOp && isStaleRead(clientOp.request)) return 'freshness';
   }
   return subjects.flatMap(
     (subject) => EXPLAINED.find(([, all]) => all.includes(subject))?.[0] ?? [],

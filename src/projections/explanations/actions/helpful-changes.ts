@@ -5,12 +5,12 @@ import { trafficOptions } from '../../../tikv/client/traffic.ts';
 import type { Bottleneck } from '../../state/bottleneck.ts';
 import type { World } from '../../state/world.ts';
 import { balances, evictorOf } from '../../topics/traffic/balancing.ts';
-import { capacityOf, type Spread } from '../../topics/traffic/capacity.ts';
+import { capacityOf, type RegionSpread } from '../../topics/traffic/capacity.ts';
 import { slowedWaits } from '../../topics/traffic/slow-parts.ts';
 import { totalShare, waitsFor } from '../../topics/traffic/wait-shares.ts';
-import { missingStores } from '../narrator/troubles.ts';
-import { GROWTH } from './offers.ts';
-import { PARTS } from './split-offer.ts';
+import { missingStores } from '../narrator/cluster-problems.ts';
+import { STORES_PER_GROWTH } from './offers.ts';
+import { SPLIT_PARTS } from './split-offer.ts';
 
 /** A change must promise this many times the current rate, because PD never spreads the work perfectly. */
 const GAIN = 1.2;
@@ -28,7 +28,7 @@ export function helpfulChanges(
   const { maxReplicas } = world.pd;
   const leaders = stores.filter((store) => evictorOf(world, store) === null).length;
   const today = { regions: regions.length, stores: stores.length, leaders };
-  const hasCapacity = (spread: Partial<Spread>): boolean =>
+  const hasCapacity = (spread: Partial<RegionSpread>): boolean =>
     capacityOf(world, load, { ...today, ...spread }) >= Math.min(load.rate, done * GAIN);
   // PD's balancers leave a Region alone while one of its replicas is down, and may move it behind a faulty link.
   const isHealthy =
@@ -40,9 +40,9 @@ export function helpfulChanges(
   const canSpread = maxReplicas === 1 ? canMove : balances(world, 'leader');
   // New stores must take Regions over, and not just get another copy of each.
   const canGrow = canMove && (maxReplicas ?? Infinity) <= stores.length;
-  const grown = { stores: stores.length + GROWTH, leaders: leaders + GROWTH };
+  const grown = { stores: stores.length + STORES_PER_GROWTH, leaders: leaders + STORES_PER_GROWTH };
   return {
-    moreRegions: isHealthy && canSpread && hasCapacity({ regions: PARTS }),
+    moreRegions: isHealthy && canSpread && hasCapacity({ regions: SPLIT_PARTS }),
     moreStores: isHealthy && canGrow && hasCapacity(grown),
     moreLeaders: isHealthy && hasCapacity({ leaders: leaders + 1 }),
     repair: trafficOptions(load).keys === 'all' && hasCapacity({}),

@@ -5,11 +5,11 @@ import type { Bytes } from '../../../base/bytes.ts';
 import { PEOPLE } from '../../../base/people.ts';
 import { plannedNames } from '../../../tikv/client/load.ts';
 import type { KeySpace } from '../../../tikv/raftstore/key-space.ts';
-import { openOperations } from '../../topics/cluster/questions.ts';
+import { openOperations } from '../../topics/cluster/selectors.ts';
 import { newestValue } from '../../state/mvcc.ts';
 import { untilChange } from '../../state/until-change.ts';
 import type { World } from '../../state/world.ts';
-import { versionsNow, versionsOfKey } from '../../topics/transactions/key-home.ts';
+import { versionsNow, versionsOfKey } from '../../topics/transactions/key-lookup.ts';
 
 export interface KnownKey {
   readonly space: KeySpace;

@@ -5,7 +5,7 @@ import { type Load, namesOfRound, ROUND_MAX } from '../../../tikv/client/load.ts
 import type { World } from '../../state/world.ts';
 import { newKeyKind, takenNames, takesSamples } from './key-kinds.ts';
 import { freeClients, noFreeClient, withSetup } from './obstacles.ts';
-import { cannot, type Offer } from './offer.ts';
+import { unavailable, type ActionOffer } from './offer.ts';
 
 const RATE = 10;
 /** The load ends before its round does, so that a few unnumbered names are left for “Write a key”. */
@@ -15,9 +15,9 @@ const SECONDS = { least: 5, most: 9 };
 const newestRound = (taken: ReadonlySet<string>): number =>
   [...taken].reduce((most, key) => Math.max(most, Number(/^abe(\d{1,3})$/.exec(key)?.[1] ?? 1)), 1);
 
-export function loadOffer(world: World): Offer {
+export function loadOffer(world: World): ActionOffer {
   const [client] = freeClients(world);
-  if (client === undefined) return cannot(noFreeClient());
+  if (client === undefined) return unavailable(noFreeClient());
   const taken = takenNames(world);
   const secondsOf = (round: number): number =>
     Math.floor(namesOfRound(round).filter((name) => !taken.has(name)).length / RATE);

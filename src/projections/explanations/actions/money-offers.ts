@@ -6,13 +6,13 @@ import { t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { Transfer } from '../../topics/bank/accounts.ts';
-import { nextTransaction, openOperations } from '../../topics/cluster/questions.ts';
+import { nextTransaction, openOperations } from '../../topics/cluster/selectors.ts';
 import { mapRegions } from '../../topics/cluster/region-map.ts';
 import { listed, shown } from '../../state/format.ts';
 import { isBalance } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import { regionStatus } from '../../topics/status/region-status.ts';
-import { regionOfKey } from '../../topics/transactions/key-home.ts';
+import { regionOfKey } from '../../topics/transactions/key-lookup.ts';
 import { heldLocks } from '../../topics/transactions/transaction.ts';
 import { freeNames, keysAfterConversion, kindOfKey } from './key-kinds.ts';
 import {
@@ -24,7 +24,7 @@ import {
   withSetup,
   writeObstacle,
 } from './obstacles.ts';
-import { type ActionPlan, cannot, type Offer } from './offer.ts';
+import { type ActionPlan, unavailable, type ActionOffer } from './offer.ts';
 
 /** The amount that a one-click transfer moves. */
 export const AMOUNT = 30;
@@ -78,9 +78,9 @@ const paymentWords = (client: NodeId, { amount, from, to }: Transfer): string =>
     to: shown(to),
   });
 
-export function moveOffer(world: World): Offer {
+export function moveOffer(world: World): ActionOffer {
   const [client] = freeClients(world);
-  if (client === undefined) return cannot(noFreeClient());
+  if (client === undefined) return unavailable(noFreeClient());
   const {
     from,
     payees: [to = from],
@@ -88,7 +88,7 @@ export function moveOffer(world: World): Offer {
   } = accountsFor(world, AMOUNT);
   const keys = [from, to];
   const obstacle = writeObstacle(world, client, 'txn', keys);
-  if (obstacle !== null) return cannot(obstacle);
+  if (obstacle !== null) return unavailable(obstacle);
   const locate = isAtRest(world)
     ? keys.filter((key) => !knowsLeader(world, client, boundOf('txn', key)))
     : [];
@@ -117,35 +117,35 @@ export function paymentOffer(
   world: World,
   payment: Transfer,
   client = freeClients(world)[0],
-): Offer {
-  if (client === undefined) return cannot(noFreeClient());
+): ActionOffer {
+  if (client === undefined) return unavailable(noFreeClient());
   const keys = [...new Set([payment.from, payment.to])];
   const raw = keys.find(
     (key) => kindOfKey(world, key) === 'raw' && !world.samples.raw.includes(key),
   );
   if (raw !== undefined)
-    return cannot(
+    return unavailable(
       t('{name} is a raw key, and a transfer sees only transactional keys.', { name: shown(raw) }),
     );
   if (isInTransaction(world, client))
-    return cannot(t('{client} has to commit or roll back its transaction first.', { client }));
+    return unavailable(t('{client} has to commit or roll back its transaction first.', { client }));
   const create = keys.filter((key) => kindOfKey(world, key) === null);
   return withSetup(world, planOf(world, client, payment), { create });
 }
 
-export function conflictOffer(world: World): Offer {
+export function conflictOffer(world: World): ActionOffer {
   const clients = freeClients(world).slice(0, 2).toSorted();
-  if (clients.length < 2) return cannot(noFreeClient());
+  if (clients.length < 2) return unavailable(noFreeClient());
   const busy = clients.find((client) => !isIdle(world, client));
   if (busy !== undefined)
-    return cannot(
+    return unavailable(
       t('{client} is still busy, so the two could not start together.', { client: busy }),
     );
   const { from, payees, create } = accountsFor(world, AMOUNT + OTHER_AMOUNT);
   const [obstacle] = clients.flatMap(
     (client) => writeObstacle(world, client, 'txn', [from, ...payees]) ?? [],
   );
-  if (obstacle !== undefined) return cannot(obstacle);
+  if (obstacle !== undefined) return unavailable(obstacle);
   const commands = clients.map((client, place) => {
     const payment = {
       amount: place === 0 ? AMOUNT : OTHER_AMOUNT,

@@ -6,35 +6,35 @@ import type { Command } from '../../../sim/command.ts';
 import { newestItem, type ActivityItem } from '../../state/activity.ts';
 import { nodeName } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
-import { hasLoad, leaderOf, operation } from '../../topics/cluster/questions.ts';
+import { hasLoad, leaderOf, operation } from '../../topics/cluster/selectors.ts';
 import { mapRegions } from '../../topics/cluster/region-map.ts';
-import type { Told } from '../narrator/told.ts';
-import type { STAGED, Step } from './offer.ts';
+import type { Narration } from '../narrator/narration.ts';
+import type { STAGED_ACTIONS, SuggestedStep } from './offer.ts';
 import { offerOf } from './offers.ts';
 import { firstRepair } from './repair.ts';
 import { trafficStep } from './traffic-step.ts';
 
-export function nextStep(world: World, { kind, pace, claims }: Told): Step | null {
+export function nextStep(world: World, { kind, pace, claims }: Narration): SuggestedStep | null {
   const diagnosis = claims.find((claim) => 'limit' in claim);
   if (diagnosis && world.traffic.lastLoad)
     return trafficStep(world, world.traffic.lastLoad, diagnosis);
   const { list } = world.deeds;
   const last = list.at(-1);
-  const gave = (type: Command['type']): boolean =>
+  const wasIssued = (type: Command['type']): boolean =>
     list.some(({ action, command }) => action === last?.action && command.type === type);
-  const isTie = gave('kill') && gave('campaign');
+  const isTie = wasIssued('kill') && wasIssued('campaign');
   // An early repair would spoil what the last step is about to show.
   if (pace !== 'rest')
-    return isTie || (gave('partition') && gave('request')) ? null : firstRepair(world);
-  const asked = operation(world, last?.op ?? -1);
-  if (asked?.outcome?.status === 'failed' && asked.outcome.why.type === 'stale-reads-off')
+    return isTie || (wasIssued('partition') && wasIssued('request')) ? null : firstRepair(world);
+  const lastOp = operation(world, last?.op ?? -1);
+  if (lastOp?.outcome?.status === 'failed' && lastOp.outcome.why.type === 'stale-reads-off')
     return {
       label: t('Switch on and read'),
-      wish: { type: 'request', client: asked.client, request: asked.request },
+      request: { type: 'request', client: lastOp.client, request: lastOp.request },
     };
-  const staged = (type: (typeof STAGED)[number]): Step | null => {
+  const staged = (type: (typeof STAGED_ACTIONS)[number]): SuggestedStep | null => {
     const offer = offerOf(world, { type });
-    return offer.ok ? { label: offer.hint, wish: { type } } : null;
+    return offer.ok ? { label: offer.hint, request: { type } } : null;
   };
   const isNew = (type: ActivityItem['type']): boolean =>
     newestItem(world.history, type) === undefined;
@@ -47,12 +47,12 @@ export function nextStep(world: World, { kind, pace, claims }: Told): Step | nul
   if (kind === 'calm' || kind === 'back' || kind === 'discarded')
     return hasTied ? null : staged('tie');
   if (kind !== 'written' && kind !== 'finished') return null;
-  if (asked?.request.type === 'move') return staged('abandon');
+  if (lastOp?.request.type === 'move') return staged('abandon');
   return isNew('discarded') ? staged('cut') : null;
 }
 
 /** Moves a follower's replica to an empty store, because moving a follower takes the fewest steps. */
-function replicaMove(world: World): Step | null {
+function replicaMove(world: World): SuggestedStep | null {
   const regions = mapRegions(world);
   const stores = Object.values(world.pd.stores).filter(({ state }) => state === 'Up');
   const to = stores.findLast(({ node }) => regions.every((each) => !each.stores.includes(node)));

@@ -8,15 +8,19 @@ import { ALL_CLIENTS } from '../../../sim/cluster-config.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { KeySpace } from '../../../tikv/raftstore/key-space.ts';
 import { pdLeader } from '../../topics/cluster/pd-group.ts';
-import { leaderOf } from '../../topics/cluster/questions.ts';
+import { leaderOf } from '../../topics/cluster/selectors.ts';
 import { canTalk } from '../../topics/cluster/reach.ts';
 import { mapRegions, regionAt } from '../../topics/cluster/region-map.ts';
 import { needsPdWords } from '../../topics/pd/pd-group-words.ts';
 import { nameIn } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
-import { impairedSentence, missingVoters, troubleWords } from '../../topics/status/outage-words.ts';
+import {
+  impairedSentence,
+  missingVoters,
+  missingVoterWords,
+} from '../../topics/status/outage-words.ts';
 import { regionStatus } from '../../topics/status/region-status.ts';
-import { type ActionPlan, cannot, type Offer, type Setup } from './offer.ts';
+import { type ActionPlan, unavailable, type ActionOffer, type ActionSetup } from './offer.ts';
 import { advice } from '../../topics/wording/advice.ts';
 
 /** Whether the client's next request would become part of a transaction. */
@@ -31,13 +35,13 @@ export function isInTransaction(world: World, client: NodeId): boolean {
 
 /** Idle clients come first, then busy ones, then those that have to be restarted or added. */
 export function freeClients(world: World): NodeId[] {
-  const are = (status?: string): NodeId[] =>
+  const withStatus = (status?: string): NodeId[] =>
     ALL_CLIENTS.filter((client) => world.nodes[client]?.status === status);
-  const running = are('up').filter(
+  const running = withStatus('up').filter(
     (client) => !isInTransaction(world, client) && world.clients[client]?.load === null,
   );
   const idle = running.filter((client) => isIdle(world, client));
-  return [...new Set([...idle, ...running, ...are('down'), ...are()])];
+  return [...new Set([...idle, ...running, ...withStatus('down'), ...withStatus()])];
 }
 
 export const isIdle = (world: World, client: NodeId): boolean =>
@@ -56,7 +60,7 @@ export function regionObstacle(world: World, bound: Bytes, client?: NodeId): str
   switch (status.kind) {
     case 'no-majority':
       return t('{trouble}, so Region {region} has no majority.', {
-        trouble: troubleWords(world, missingVoters(world, [status.availability])),
+        trouble: missingVoterWords(world, missingVoters(world, [status.availability])),
         region,
       });
     case 'absent':
@@ -119,19 +123,19 @@ export function knowsLeader(world: World, client: NodeId, bound: Bytes): boolean
 export function withSetup(
   world: World,
   plan: Pick<ActionPlan, 'hint' | 'clients' | 'commands'>,
-  needs: Partial<Setup> = {},
-): Offer {
+  needs: Partial<ActionSetup> = {},
+): ActionOffer {
   const { convert = world.samples.raw, create = [], space = 'txn', locate = [] } = needs;
   if (convert.length + create.length + locate.length === 0)
     return { ...plan, ok: true, setup: null };
   // A client that is set to die in its next commit must not die in Loom's setup transaction.
   const free = freeClients(world).filter((each) => !world.clients[each]?.trap);
   const client = plan.clients.find((each) => free.includes(each)) ?? free[0];
-  if (client === undefined) return cannot(noFreeClient());
+  if (client === undefined) return unavailable(noFreeClient());
   const obstacle =
     writeObstacle(world, client, 'raw', convert) ??
     writeObstacle(world, client, 'txn', convert) ??
     writeObstacle(world, client, space, create);
-  if (obstacle !== null) return cannot(obstacle);
+  if (obstacle !== null) return unavailable(obstacle);
   return { ...plan, ok: true, setup: { client, convert, create, space, locate } };
 }

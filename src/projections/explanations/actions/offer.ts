@@ -10,12 +10,12 @@ import type { World } from '../../state/world.ts';
 import type { Transfer } from '../../topics/bank/accounts.ts';
 
 /** Actions that stage an event which would be hard to time by hand. */
-export const STAGED = ['tie', 'cut', 'abandon', 'reader', 'snapshot'] as const;
+export const STAGED_ACTIONS = ['tie', 'cut', 'abandon', 'reader', 'snapshot'] as const;
 
 /** A value of this form, such as `+10`, is added to the value that the transaction last saw. */
-export const CHANGE = /^[+-]\d{1,12}$/;
+export const RELATIVE_VALUE = /^[+-]\d{1,12}$/;
 
-export type HandStep = Readonly<
+export type ManualStep = Readonly<
   | { does: 'read' | 'lock' | 'delete'; key: Bytes }
   | { does: 'write' | 'insert'; key: Bytes; value: Bytes }
   | { does: 'write'; key: Bytes; by: number }
@@ -24,10 +24,10 @@ export type HandStep = Readonly<
   | { does: 'rollback' }
 >;
 
-export interface StepWish {
+export interface StepRequest {
   readonly type: 'step';
   readonly client: NodeId;
-  readonly step: HandStep;
+  readonly step: ManualStep;
   /** The transaction's options. They apply only if this step begins a transaction. */
   readonly way: { readonly mode?: Mode } & Pick<TxnMode, 'asyncCommit' | 'onePc'>;
   /** The transaction's name, in place of the next free letter. */
@@ -37,7 +37,7 @@ export interface StepWish {
 }
 
 /** A request for a one-click action. Loom fills in any omitted arguments. `prepare` only converts the sample keys. */
-export type Wish =
+export type TryRequest =
   | {
       readonly type:
         | 'conflict'
@@ -49,22 +49,22 @@ export type Wish =
         | 'scatter'
         | 'grow'
         | 'repair'
-        | (typeof STAGED)[number];
+        | (typeof STAGED_ACTIONS)[number];
     }
   | { readonly type: 'request'; readonly client: NodeId; readonly request: ClientRequest }
-  | StepWish
+  | StepRequest
   | { readonly type: 'zone'; readonly node: NodeId; readonly zone: string }
   | { readonly type: 'write'; readonly restartsStores?: boolean }
   | { readonly type: 'split'; readonly key?: Bytes; readonly region?: RegionId }
   | { readonly type: 'move'; readonly payment?: Transfer; readonly client?: NodeId };
 
-export type Step = { readonly label: string } & (
-  | { readonly wish: Wish }
+export type SuggestedStep = { readonly label: string } & (
+  | { readonly request: TryRequest }
   | { readonly command: Command }
 );
 
 /** Hidden preparation that a client performs before the action's own commands. */
-export interface Setup {
+export interface ActionSetup {
   readonly client: NodeId;
   readonly convert: readonly Bytes[];
   /** The keys to create, each with the value `BALANCE`. */
@@ -87,7 +87,7 @@ export interface ActionPlan {
   readonly hint: string;
   /** The clients involved. The action starts any that are not running. */
   readonly clients: readonly NodeId[];
-  readonly setup: Setup | null;
+  readonly setup: ActionSetup | null;
   readonly commands: readonly Command[];
   /** Before each command of this type, the simulation skips ahead until the condition holds. */
   readonly waits?: { readonly before: Command['type']; readonly until: (world: World) => boolean };
@@ -106,11 +106,11 @@ export interface ActionPlan {
 }
 
 /** A plan, or the reason that there is none. `isBrief` means that the obstacle will clear by itself. */
-export type Offer =
+export type ActionOffer =
   | ActionPlan
   | { readonly ok: false; readonly reason: string; readonly isBrief: boolean };
 
-export const cannot = (reason: string, { isBrief = false } = {}): Offer => ({
+export const unavailable = (reason: string, { isBrief = false } = {}): ActionOffer => ({
   ok: false,
   reason,
   isBrief,

@@ -13,17 +13,17 @@ import {
   nextTransaction,
   openOperations,
   storesOf,
-} from '../../topics/cluster/questions.ts';
+} from '../../topics/cluster/selectors.ts';
 import { mapRegions } from '../../topics/cluster/region-map.ts';
 import { nodeName, nodeNames, shown } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
-import { leaderOfKey } from '../../topics/transactions/key-home.ts';
+import { leaderOfKey } from '../../topics/transactions/key-lookup.ts';
 import { heldLocks } from '../../topics/transactions/transaction.ts';
 import { freeNames, kindToCreate, takesSamples } from './key-kinds.ts';
 import { loadOffer } from './load-offer.ts';
 import { conflictOffer, moveOffer, paymentOffer } from './money-offers.ts';
 import { freeClients, knowsLeader, noFreeClient, withSetup, writeObstacle } from './obstacles.ts';
-import { BALANCE, cannot, type Offer, type Wish } from './offer.ts';
+import { BALANCE, unavailable, type ActionOffer, type TryRequest } from './offer.ts';
 import { repairOffer } from './repair-offer.ts';
 import { requestOffer } from './request-offer.ts';
 import { divideOffer, scatterOffer, splitOffer } from './split-offer.ts';
@@ -32,14 +32,16 @@ import { abandonOffer, cutOffer, readerOffer, snapshotOffer, tieOffer } from './
 import { stepOffer } from './step-offer.ts';
 import { zoneOffer } from './zone-offer.ts';
 
-export function offerOf(world: World, wish: Wish): Offer {
-  switch (wish.type) {
+export function offerOf(world: World, tryRequest: TryRequest): ActionOffer {
+  switch (tryRequest.type) {
     case 'write':
-      return writeOffer(world, wish.restartsStores === true);
+      return writeOffer(world, tryRequest.restartsStores === true);
     case 'split':
-      return splitOffer(world, wish);
+      return splitOffer(world, tryRequest);
     case 'move':
-      return wish.payment ? paymentOffer(world, wish.payment, wish.client) : moveOffer(world);
+      return tryRequest.payment
+        ? paymentOffer(world, tryRequest.payment, tryRequest.client)
+        : moveOffer(world);
     case 'conflict':
       return conflictOffer(world);
     case 'kill':
@@ -47,7 +49,7 @@ export function offerOf(world: World, wish: Wish): Offer {
     case 'store':
       return storeOffer(world, 1);
     case 'grow':
-      return storeOffer(world, GROWTH);
+      return storeOffer(world, STORES_PER_GROWTH);
     case 'repair':
       return repairOffer(world);
     case 'scatter':
@@ -55,7 +57,7 @@ export function offerOf(world: World, wish: Wish): Offer {
     case 'divide':
       return divideOffer(world);
     case 'zone':
-      return zoneOffer(world, wish.node, wish.zone);
+      return zoneOffer(world, tryRequest.node, tryRequest.zone);
     case 'load':
       return loadOffer(world);
     case 'tie':
@@ -69,9 +71,9 @@ export function offerOf(world: World, wish: Wish): Offer {
     case 'snapshot':
       return snapshotOffer(world);
     case 'request':
-      return requestOffer(world, wish.client, wish.request);
+      return requestOffer(world, tryRequest.client, tryRequest.request);
     case 'step':
-      return stepOffer(world, wish);
+      return stepOffer(world, tryRequest);
     case 'prepare':
       return withSetup(world, {
         hint: t('The sample keys are transactional.'),
@@ -81,7 +83,7 @@ export function offerOf(world: World, wish: Wish): Offer {
   }
 }
 
-const plain = (hint: string, ...commands: Command[]): Offer => ({
+const simpleOffer = (hint: string, ...commands: Command[]): ActionOffer => ({
   ok: true,
   hint,
   clients: [],
@@ -89,13 +91,13 @@ const plain = (hint: string, ...commands: Command[]): Offer => ({
   commands,
 });
 
-function writeOffer(world: World, restartsStores: boolean): Offer {
+function writeOffer(world: World, restartsStores: boolean): ActionOffer {
   const [client] = freeClients(world);
-  if (client === undefined) return cannot(noFreeClient());
+  if (client === undefined) return unavailable(noFreeClient());
   const space = kindToCreate(world);
   const pair = { key: freeNames(world).next().value, value: BALANCE };
   const obstacle = writeObstacle(world, client, space, [pair.key]);
-  if (obstacle !== null) return cannot(obstacle);
+  if (obstacle !== null) return unavailable(obstacle);
   const requests: ClientRequest[] =
     space === 'raw'
       ? [{ type: 'put', ...pair }]
@@ -127,45 +129,45 @@ function writeOffer(world: World, restartsStores: boolean): Offer {
 }
 
 /** Kills the payee's leader during a transfer, and otherwise the store that leads the most Regions. */
-function killOffer(world: World): Offer {
+function killOffer(world: World): ActionOffer {
   const payees = openOperations(world).flatMap(({ request }) =>
     request.type === 'move' ? request.to : [],
   );
   for (const key of [...payees, ...heldLocks(world).map((lock) => lock.key)]) {
     const node = leaderOfKey(world, key);
     if (node !== null)
-      return plain(
+      return simpleOffer(
         t('Kills {store}, which leads {key}’s Region.', { store: nodeName(node), key: shown(key) }),
         { type: 'kill', node },
       );
   }
   const leaders = mapRegions(world).flatMap(({ id }) => leaderOf(world, id)?.store ?? []);
-  const led = (store: NodeId): number => leaders.filter((each) => each === store).length;
-  const [node] = [...new Set(leaders)].toSorted((a, b) => led(b) - led(a));
-  if (node === undefined) return cannot(t('No store is a leader right now.'));
+  const countLed = (store: NodeId): number => leaders.filter((each) => each === store).length;
+  const [node] = [...new Set(leaders)].toSorted((a, b) => countLed(b) - countLed(a));
+  if (node === undefined) return unavailable(t('No store is a leader right now.'));
   const hint = t('Kills {store}, which leads {count, plural, one {# Region} other {# Regions}}.', {
     store: nodeName(node),
-    count: led(node),
+    count: countLed(node),
   });
-  return plain(hint, { type: 'kill', node });
+  return simpleOffer(hint, { type: 'kill', node });
 }
 
 /** The number of stores that `grow` adds. */
-export const GROWTH = 3;
+export const STORES_PER_GROWTH = 3;
 
-function storeOffer(world: World, count: number): Offer {
+function storeOffer(world: World, count: number): ActionOffer {
   const stores = storesOf(world);
   if (
     stores.filter((store) => world.nodes[store]?.status !== 'destroyed').length + count >
     STORES_AT_ONCE
   )
-    return cannot(
+    return unavailable(
       t('A cluster has at most {count} stores. To make room, retire one and then destroy it.', {
         count: STORES_AT_ONCE,
       }),
     );
   if (stores.some((store) => (world.nodes[store]?.number ?? 0) + count > STORE_NUMBER_MAX))
-    return cannot(
+    return unavailable(
       t('Store numbers end at {last}, and none is used twice.', { last: STORE_NUMBER_MAX }),
     );
   const added: NodeId[] = [];
@@ -179,5 +181,8 @@ function storeOffer(world: World, count: number): Offer {
     const value = bySize[place % bySize.length];
     return { type: 'join', node, labels: value === undefined ? [] : [{ key: 'zone', value }] };
   });
-  return plain(t('Starts {store} with an empty disk.', { store: nodeNames(added) }), ...joins);
+  return simpleOffer(
+    t('Starts {store} with an empty disk.', { store: nodeNames(added) }),
+    ...joins,
+  );
 }

@@ -3,9 +3,9 @@
 import { t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
 import { newLink, type World } from '../../state/world.ts';
-import { cannot, type Offer } from './offer.ts';
+import { unavailable, type ActionOffer } from './offer.ts';
 
-export function repairOffer(world: World): Offer {
+export function repairOffer(world: World): ActionOffer {
   const disks = Object.values(world.nodes)
     .filter(({ diskFault }) => diskFault.type === 'slow')
     .map(({ id: node }): Command => ({ type: 'disk', node, fault: { type: 'none' } }));
@@ -17,7 +17,7 @@ export function repairOffer(world: World): Offer {
       return { type: 'link', from, to, latency, jitter, ...reliable };
     });
   const commands = [...disks, ...links];
-  if (commands.length === 0) return cannot(t('No disk or link is slow.'));
+  if (commands.length === 0) return unavailable(t('No disk or link is slow.'));
   const hint = t('Makes every slow disk and link normal again.');
   return { ok: true, hint, clients: [], setup: null, commands };
 }

@@ -6,21 +6,30 @@ import type { Command } from '../../../sim/command.ts';
 import type { ClientRequest, RawClientRequest } from '../../../tikv/client/request.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { requestWords } from '../../topics/clients/request-words.ts';
-import { nextTransaction } from '../../topics/cluster/questions.ts';
+import { nextTransaction } from '../../topics/cluster/selectors.ts';
 import { shown } from '../../state/format.ts';
 import { SETUP_TXN } from '../../state/samples.ts';
 import type { World } from '../../state/world.ts';
 import { kindOfKey, kindToCreate, newKeyKind, takesSamples } from './key-kinds.ts';
 import { isInTransaction, withSetup } from './obstacles.ts';
-import { cannot, switchStaleReads, type ActionPlan, type Offer } from './offer.ts';
+import { unavailable, switchStaleReads, type ActionPlan, type ActionOffer } from './offer.ts';
 import { isStaleRead } from '../../topics/transactions/staleness.ts';
 import { advice } from '../../topics/wording/advice.ts';
 
-export const FITTED = ['put', 'get', 'read', 'delete', 'scan', 'cas', 'begin', 'lock'] as const;
+export const ADAPTED_REQUESTS = [
+  'put',
+  'get',
+  'read',
+  'delete',
+  'scan',
+  'cas',
+  'begin',
+  'lock',
+] as const;
 
 const COMMIT: ClientRequest = { type: 'commit', name: null };
 
-export function requestOffer(world: World, client: NodeId, request: ClientRequest): Offer {
+export function requestOffer(world: World, client: NodeId, request: ClientRequest): ActionOffer {
   const planOf = (...requests: ClientRequest[]): ActionPlan => ({
     ok: true,
     hint: t('{client} asked to {operation}.', { client, operation: requestWords(request) }),
@@ -32,7 +41,7 @@ export function requestOffer(world: World, client: NodeId, request: ClientReques
     const keys = 'keys' in request ? request.keys : 'key' in request ? [request.key] : [];
     const raw = keys.find((key) => kindOfKey(world, key) === 'raw');
     if (raw === undefined) return planOf(request);
-    return cannot(
+    return unavailable(
       t('{name} is a raw key, which a transaction does not see. Commit or roll back first.', {
         name: shown(raw),
       }),
@@ -40,7 +49,7 @@ export function requestOffer(world: World, client: NodeId, request: ClientReques
   }
   if (request.type === 'read') return readOffer(world, request, planOf(request));
   if (request.type === 'begin') return withSetup(world, planOf(request));
-  if (!isOnKeys(request)) return planOf(request);
+  if (!isKeyRequest(request)) return planOf(request);
   const known = 'key' in request ? kindOfKey(world, request.key) : null;
   const creates = known === null && 'value' in request;
   if ((known ?? (creates ? kindToCreate(world) : newKeyKind(world))) === 'raw')
@@ -54,7 +63,7 @@ export function requestOffer(world: World, client: NodeId, request: ClientReques
     };
   const write = writeInTransaction(request);
   if (write === null)
-    return cannot(
+    return unavailable(
       paragraph([
         t('Only raw keys have compare and swap.'),
         advice(
@@ -73,30 +82,30 @@ function readOffer(
   world: World,
   request: ClientRequest & { type: 'read' },
   plan: ActionPlan,
-): Offer {
+): ActionOffer {
   const raw = request.keys.filter((key) => kindOfKey(world, key) === 'raw');
-  const own = raw.find((key) => !world.samples.raw.includes(key));
-  if (own !== undefined)
-    return cannot(t('{name} is a raw key, so it has no versions.', { name: shown(own) }));
+  const userKey = raw.find((key) => !world.samples.raw.includes(key));
+  if (userKey !== undefined)
+    return unavailable(t('{name} is a raw key, so it has no versions.', { name: shown(userKey) }));
   const isOff = isStaleRead(request) && !world.settings['resolved-ts.enable'];
   const commands = isOff ? [switchStaleReads(true), ...plan.commands] : plan.commands;
   return withSetup(world, { ...plan, commands }, raw.length === 0 ? { convert: [] } : {});
 }
 
-type OnKeys = Extract<RawClientRequest, { type: (typeof FITTED)[number] }>;
+type KeyRequest = Extract<RawClientRequest, { type: (typeof ADAPTED_REQUESTS)[number] }>;
 
-const isOnKeys = (request: ClientRequest): request is OnKeys =>
+const isKeyRequest = (request: ClientRequest): request is KeyRequest =>
   ['put', 'get', 'delete', 'scan', 'cas'].includes(request.type);
 
 /** The `try` command takes a raw request and adapts it to a transactional key itself. */
-export function asAsked(request: ClientRequest): ClientRequest {
+export function toRawRequest(request: ClientRequest): ClientRequest {
   if (request.type === 'txn-put') return { ...request, type: 'put' };
   if (request.type === 'txn-delete') return { ...request, type: 'delete' };
   return request.type === 'insert' ? { ...request, type: 'cas', previous: null } : request;
 }
 
 export function writeInTransaction(
-  request: Exclude<OnKeys, { type: 'get' | 'scan' }>,
+  request: Exclude<KeyRequest, { type: 'get' | 'scan' }>,
 ): ClientRequest | null {
   const { key } = request;
   if (request.type === 'delete') return { type: 'txn-delete', key };

@@ -12,20 +12,24 @@ import { operatorOn } from '../../state/pd.ts';
 import type { World } from '../../state/world.ts';
 import { freeNames, keysAfterConversion, type KnownKey, newKeyKind } from './key-kinds.ts';
 import { pdObstacle, regionObstacle, withSetup } from './obstacles.ts';
-import { cannot, type Offer, type Setup, type Wish } from './offer.ts';
-import { evenBorders } from '../../../base/people.ts';
-import { leaderOf } from '../../topics/cluster/questions.ts';
+import { unavailable, type ActionOffer, type ActionSetup, type TryRequest } from './offer.ts';
+import { evenSplitKeys } from '../../../base/people.ts';
+import { leaderOf } from '../../topics/cluster/selectors.ts';
 import { canServe } from '../../topics/cluster/store-status.ts';
 import { changedLoad } from '../../topics/traffic/changed-load.ts';
 import { trafficLoad } from '../../topics/traffic/loads.ts';
 import { advice } from '../../topics/wording/advice.ts';
 
-type Named = Pick<KnownKey, 'space' | 'key'>;
+type KeyInSpace = Pick<KnownKey, 'space' | 'key'>;
 
 /** The median key of the largest group of same-kind keys in one Region, or undefined if no group has two. */
-function middleOf(world: World, keys: readonly Named[], only?: RegionId): Named | undefined {
+function middleOf(
+  world: World,
+  keys: readonly KeyInSpace[],
+  only?: RegionId,
+): KeyInSpace | undefined {
   const regions = mapRegions(world);
-  const groups = new Map<string, Named[]>();
+  const groups = new Map<string, KeyInSpace[]>();
   for (const each of keys) {
     const region = regionAt(regions, boundOf(each.space, each.key));
     if (only !== undefined && region !== only) continue;
@@ -39,9 +43,12 @@ function middleOf(world: World, keys: readonly Named[], only?: RegionId): Named 
     : most.toSorted((a, b) => (a.key < b.key ? -1 : 1))[most.length >> 1];
 }
 
-export function splitOffer(world: World, { key, region }: Wish & { type: 'split' }): Offer {
-  if (mapRegions(world).length === 0) return cannot(t('The cluster is starting.'));
-  const keys: Named[] = keysAfterConversion(world);
+export function splitOffer(
+  world: World,
+  { key, region }: TryRequest & { type: 'split' },
+): ActionOffer {
+  if (mapRegions(world).length === 0) return unavailable(t('The cluster is starting.'));
+  const keys: KeyInSpace[] = keysAfterConversion(world);
   const isRaw = keys.length > 0 && world.samples.raw.length === 0 && newKeyKind(world) === 'raw';
   const space = isRaw ? 'raw' : 'txn';
   if (key !== undefined)
@@ -52,24 +59,30 @@ export function splitOffer(world: World, { key, region }: Wish & { type: 'split'
     const middle = middleOf(world, keys, region);
     if (middle !== undefined) return splitAt(world, middle, { create, space });
     if (region !== undefined)
-      return cannot(t('Region {region} has fewer than two keys. Write some first.', { region }));
+      return unavailable(
+        t('Region {region} has fewer than two keys. Write some first.', { region }),
+      );
     const name = names.next().value;
     create.push(name);
     keys.push({ space, key: name });
   }
 }
 
-function splitAt(world: World, { space, key }: Named, needs: Partial<Setup> = {}): Offer {
+function splitAt(
+  world: World,
+  { space, key }: KeyInSpace,
+  needs: Partial<ActionSetup> = {},
+): ActionOffer {
   const bound = boundOf(space, key);
   const obstacle = pdObstacle(world) ?? regionObstacle(world, bound);
-  if (obstacle !== null) return cannot(obstacle);
+  if (obstacle !== null) return unavailable(obstacle);
   const region = regionAt(mapRegions(world), bound) ?? 0;
   if (operatorOn(world.pd, region)?.plan.kinds.includes('split'))
-    return cannot(t('Region {region} is still splitting.', { region }));
+    return unavailable(t('Region {region} is still splitting.', { region }));
   if (
     world.pd.regions[region]?.region.epoch.version !== world.regions[region]?.region.epoch.version
   )
-    return cannot(
+    return unavailable(
       t('PD has yet to hear from Region {region}. Let time run for a moment.', { region }),
       { isBrief: true },
     );
@@ -82,22 +95,22 @@ function splitAt(world: World, { space, key }: Named, needs: Partial<Setup> = {}
 }
 
 /** `divide` splits the traffic's key range into this many equal parts. */
-export const PARTS = 6;
-const BORDERS = evenBorders(PARTS).map((name) => boundOf('raw', name));
+export const SPLIT_PARTS = 6;
+const BORDERS = evenSplitKeys(SPLIT_PARTS).map((name) => boundOf('raw', name));
 
 /** Asks the leaders directly, because PD accepts only one split per Region at a time. */
-export function divideOffer(world: World): Offer {
+export function divideOffer(world: World): ActionOffer {
   const regions = mapRegions(world);
-  if (regions.length === 0) return cannot(t('The cluster is starting.'));
+  if (regions.length === 0) return unavailable(t('The cluster is starting.'));
   const commands: Command[] = [];
   for (const { id, region } of regions) {
     const keys = BORDERS.filter((key) => regionAt(regions, key) === id && key !== region.startKey);
     if (keys.length === 0) continue;
     const obstacle = pdObstacle(world) ?? regionObstacle(world, region.startKey);
-    if (obstacle !== null) return cannot(obstacle);
+    if (obstacle !== null) return unavailable(obstacle);
     const node = leaderOf(world, id)?.store;
     if (node === undefined || !canServe(world, node))
-      return cannot(t('Region {region} has no leader.', { region: id }), { isBrief: true });
+      return unavailable(t('Region {region} has no leader.', { region: id }), { isBrief: true });
     commands.push({
       type: 'admin',
       node,
@@ -105,15 +118,15 @@ export function divideOffer(world: World): Offer {
       request: { type: 'split', policy: 'usekey', keys },
     });
   }
-  if (commands.length === 0) return cannot(t('The data is already split.'));
+  if (commands.length === 0) return unavailable(t('The data is already split.'));
   return { ok: true, hint: t('Split the data'), clients: [], setup: null, commands };
 }
 
 /** Scattered keys help only if they are in several Regions, so this splits the data too if it can. */
-export function scatterOffer(world: World): Offer {
+export function scatterOffer(world: World): ActionOffer {
   const traffic = trafficLoad(world);
   if (traffic === null)
-    return cannot(
+    return unavailable(
       paragraph([t('No traffic is running.'), advice('load', t('Start it with: load traffic'))]),
     );
   const divided = divideOffer(world);

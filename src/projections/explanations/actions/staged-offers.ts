@@ -12,15 +12,15 @@ import {
   nextTransaction,
   storesOf,
   votingReplicas,
-} from '../../topics/cluster/questions.ts';
+} from '../../topics/cluster/selectors.ts';
 import { mapRegions, reaches } from '../../topics/cluster/region-map.ts';
-import { regionOfKey, versionsOfKey } from '../../topics/transactions/key-home.ts';
+import { regionOfKey, versionsOfKey } from '../../topics/transactions/key-lookup.ts';
 import { lockedKeys } from '../../topics/transactions/transaction.ts';
 import { freeNames } from './key-kinds.ts';
 import { moveOffer } from './money-offers.ts';
 import { freeClients, noFreeClient, withSetup, writeObstacle } from './obstacles.ts';
-import { type ActionPlan, BALANCE, cannot, type Offer } from './offer.ts';
-import { isLeft } from '../../topics/transactions/left-behind.ts';
+import { type ActionPlan, BALANCE, unavailable, type ActionOffer } from './offer.ts';
+import { hasLeftLocks } from '../../topics/transactions/left-behind.ts';
 
 const planOf = (
   hint: string,
@@ -38,11 +38,11 @@ function replaceable(world: World, region: RegionId): NodeId[] {
   return canDecide(world, region, (store) => others.includes(store)) ? [leader, ...others] : [];
 }
 
-const tooFew = (): Offer =>
-  cannot(t('This needs a leader, and enough working followers to replace it.'));
+const tooFew = (): ActionOffer =>
+  unavailable(t('This needs a leader, and enough working followers to replace it.'));
 
 /** One candidate can still win, if its messages are much faster or its log is longer. */
-export function tieOffer(world: World): Offer {
+export function tieOffer(world: World): ActionOffer {
   for (const { id: region } of mapRegions(world)) {
     const [leader, ...others] = replaceable(world, region);
     if (leader === undefined) continue;
@@ -57,17 +57,17 @@ export function tieOffer(world: World): Offer {
   return tooFew();
 }
 
-const isLogged = ({ deeds }: World): boolean => deeds.list.at(-1)?.entry !== undefined;
+const isLogged = ({ deeds: actions }: World): boolean => actions.list.at(-1)?.entry !== undefined;
 
 /** The write is a transaction, because a client does not repeat a raw write that got no answer. */
-export function cutOffer(world: World): Offer {
+export function cutOffer(world: World): ActionOffer {
   const [client] = freeClients(world);
-  if (client === undefined) return cannot(noFreeClient());
+  if (client === undefined) return unavailable(noFreeClient());
   const key = freeNames(world).next().value;
   const [leader] = replaceable(world, regionOfKey(world, key) ?? 0);
   if (leader === undefined) return tooFew();
   const obstacle = writeObstacle(world, client, 'txn', [key]);
-  if (obstacle !== null) return cannot(obstacle);
+  if (obstacle !== null) return unavailable(obstacle);
   const requests: ClientRequest[] = [
     { type: 'begin', name: nextTransaction(world) },
     { type: 'txn-put', key, value: BALANCE },
@@ -91,7 +91,7 @@ export function cutOffer(world: World): Offer {
 }
 
 /** Keys in one Region are committed together, so there the client has to die before the commit to leave a lock. */
-export function abandonOffer(world: World): Offer {
+export function abandonOffer(world: World): ActionOffer {
   const offer = moveOffer(world);
   if (!offer.ok) return offer;
   const commands = offer.commands.flatMap((command): Command[] => {
@@ -110,25 +110,25 @@ export function abandonOffer(world: World): Offer {
 const REMOVED_WITHIN: Micros = 1_000_000;
 
 /** Prefers a secondary key, because its lock points to the primary. Reads never wait for a pessimistic lock. */
-export function readerOffer(world: World): Offer {
+export function readerOffer(world: World): ActionOffer {
   for (const txn of world.transactions.list.toReversed()) {
-    const going = txn.met.filter(
+    const beingRemoved = txn.met.filter(
       ({ at, status }) =>
         (status === 'committed' || status === 'rolled-back') && world.at - at < REMOVED_WITHIN,
     );
     const locked = lockedKeys(txn).filter(
       (key) =>
         ['Put', 'Delete'].includes(versionsOfKey(world, key)?.lock?.lockType ?? '') &&
-        going.every((met) => met.key !== key),
+        beingRemoved.every((encounter) => encounter.key !== key),
     );
     const key = locked.find((each) => each !== txn.primary) ?? locked[0];
-    if (key === undefined || !isLeft(world, txn)) continue;
+    if (key === undefined || !hasLeftLocks(world, txn)) continue;
     const free = freeClients(world);
     // Using a different client makes it clear that the reader knows nothing about the transaction.
     const client = free.find((each) => each !== txn.client) ?? free[0];
-    if (client === undefined) return cannot(noFreeClient());
+    if (client === undefined) return unavailable(noFreeClient());
     const obstacle = writeObstacle(world, client, 'txn', [key, txn.primary ?? key]);
-    if (obstacle !== null) return cannot(obstacle);
+    if (obstacle !== null) return unavailable(obstacle);
     // A single-key read takes no timestamp, and skips a primary's lock without checking it.
     const other = txn.buffer.find(([each]) => each !== key)?.[0] ?? freeNames(world).next().value;
     const keys = key === txn.primary ? [key, other] : [key];
@@ -138,11 +138,11 @@ export function readerOffer(world: World): Offer {
       [client],
     );
   }
-  return cannot(t('No dead client has left a lock.'));
+  return unavailable(t('No dead client has left a lock.'));
 }
 
 /** A log always keeps its newest entry, so the setup writes a key to make the store miss two entries. */
-export function snapshotOffer(world: World): Offer {
+export function snapshotOffer(world: World): ActionOffer {
   const key = freeNames(world).next().value;
   const region = regionOfKey(world, key) ?? 0;
   const leader = leaderOf(world, region);
@@ -150,7 +150,7 @@ export function snapshotOffer(world: World): Offer {
     ({ store }) => world.nodes[store]?.status === 'down',
   );
   if (leader === null || away === undefined)
-    return cannot(t('This needs a leader, and a follower that is down.'));
+    return unavailable(t('This needs a leader, and a follower that is down.'));
   const index = leader.log.lastIndex + 1;
   const plan = planOf(t('Trim the log and bring {store} back', { store: nodeName(away.store) }), [
     { type: 'admin', node: leader.store, region, request: { type: 'compact-log', index } },

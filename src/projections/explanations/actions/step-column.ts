@@ -12,26 +12,26 @@ import { isBalance } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import { lastSeen } from '../../topics/attempts/accesses.ts';
 import { openUnit, unitsOf } from '../../topics/attempts/units.ts';
-import { clientStanding } from '../../topics/clients/standing.ts';
-import { isLeft } from '../../topics/transactions/left-behind.ts';
+import { clientStatus } from '../../topics/clients/client-status.ts';
+import { hasLeftLocks } from '../../topics/transactions/left-behind.ts';
 import { heldLocks, isDeadlocked } from '../../topics/transactions/transaction.ts';
 import { txnName } from '../../topics/transactions/txn-words.ts';
 import { keysAfterConversion } from './key-kinds.ts';
 import { AMOUNT, OTHER_AMOUNT } from './money-offers.ts';
 import { isIdle, writeObstacle } from './obstacles.ts';
-import { BALANCE, type StepWish } from './offer.ts';
+import { BALANCE, type StepRequest } from './offer.ts';
 import { firstRepair } from './repair.ts';
 import { missingAccounts, openWork, refusedKey } from './step-offer.ts';
 import { keysNamed } from '../../topics/transactions/stages.ts';
 
 /** An action that unblocks a client. The clients settle afterward. */
-export type Help = { readonly label: string } & (
+export type UnblockAction = { readonly label: string } & (
   | { readonly command: Command }
-  | { readonly wish: StepWish }
+  | { readonly request: StepRequest }
   | { readonly until: Micros }
 );
 
-export interface Column {
+export interface StepColumn {
   readonly client: NodeId;
   /** The name of the client's newest transaction. */
   readonly name: string | null;
@@ -43,10 +43,10 @@ export interface Column {
   readonly state: 'ready' | 'held' | 'stuck' | 'down';
   readonly reason: string | null;
   /** For a client that is `ready`, this finishes its last write. */
-  readonly help: Help | null;
+  readonly help: UnblockAction | null;
 }
 
-export function columnOf(world: World, client: NodeId): Column {
+export function columnOf(world: World, client: NodeId): StepColumn {
   const units = unitsOf(world).filter(({ isSetup, name }) => !isSetup && name !== '');
   const open = openWork(world, units, client);
   const newest = open ?? units.findLast((unit) => unit.client === client);
@@ -63,7 +63,7 @@ export function columnOf(world: World, client: NodeId): Column {
   };
 }
 
-function stateOf(world: World, client: NodeId): Pick<Column, 'state'> & Partial<Column> {
+function stateOf(world: World, client: NodeId): Pick<StepColumn, 'state'> & Partial<StepColumn> {
   const status = world.nodes[client]?.status;
   if (status === undefined) return { state: 'ready' };
   if (status === 'paused')
@@ -76,7 +76,7 @@ function stateOf(world: World, client: NodeId): Pick<Column, 'state'> & Partial<
       },
     };
   if (status !== 'up') {
-    const restart: Help = {
+    const restart: UnblockAction = {
       label: t('Restart {name}', { name: client }),
       command: { type: 'restart', node: client },
     };
@@ -88,10 +88,10 @@ function stateOf(world: World, client: NodeId): Pick<Column, 'state'> & Partial<
       reason: t('{client} is running a load.', { client }),
       help: { label: t('Stop the load'), command: { type: 'load-stop', client } },
     };
-  const standing = clientStanding(world, client);
-  if (standing.type === 'held') return { state: 'held' };
-  if (standing.type === 'blocked') {
-    const { key, lockTs } = standing;
+  const progress = clientStatus(world, client);
+  if (progress.type === 'held') return { state: 'held' };
+  if (progress.type === 'blocked') {
+    const { key, lockTs } = progress;
     const holder = txnName(world, lockTs);
     const until = lockExpiry(world, key);
     return {
@@ -118,27 +118,27 @@ function stateOf(world: World, client: NodeId): Pick<Column, 'state'> & Partial<
 /** The world's time is that of its newest record, so an expiry shows up only with the next heartbeat. */
 const UNTIL_NOTICED: Micros = 1_000_000;
 
-const letExpire = (holder: string, expiry: Micros): Help => ({
+const letExpire = (holder: string, expiry: Micros): UnblockAction => ({
   label: t('Let {holder}’s lock expire', { holder }),
   until: expiry + UNTIL_NOTICED,
 });
 
-const letTimePass = (): Help => ({ label: t('Let time pass'), until: 0 });
+const letTimePass = (): UnblockAction => ({ label: t('Let time pass'), until: 0 });
 
 /** In `lock-reads` mode, a scan that was answered only after its step had ended has not locked its keys. */
-function scanAgain(world: World, client: NodeId): Help | null {
+function scanAgain(world: World, client: NodeId): UnblockAction | null {
   const unit = openUnit(unitsOf(world), client);
   const last = unit?.mode === 'lock-reads' ? unit.attempts.at(-1)?.steps.at(-1) : undefined;
   if (last?.range === undefined || last.isLocking || !last.values?.length) return null;
   const { from, to } = last.range;
   return {
     label: t('Have {client} scan again, to lock what it found', { client }),
-    wish: { type: 'step', client, step: { does: 'scan', from, to }, way: {} },
+    request: { type: 'step', client, step: { does: 'scan', from, to }, way: {} },
   };
 }
 
 /** A write such as `+10` reads its key first. If that read had to wait, the write was never issued. */
-function pendingWrite(world: World, client: NodeId): Help | null {
+function pendingWrite(world: World, client: NodeId): UnblockAction | null {
   const unit = openUnit(unitsOf(world), client);
   const last = unit?.attempts.at(-1)?.steps.at(-1);
   const key = last?.does === 'read' ? last.keys[0] : undefined;
@@ -152,12 +152,12 @@ function pendingWrite(world: World, client: NodeId): Help | null {
       key: shown(key),
       value: `${Number(seen) + by}`,
     }),
-    wish: { type: 'step', client, step: { does: 'write', key, by }, way: {} },
+    request: { type: 'step', client, step: { does: 'write', key, by }, way: {} },
   };
 }
 
 /** The action that the headline suggests beside the table, or null while the columns' own buttons are enough. */
-export function nextHelp(world: World): Help | null {
+export function nextHelp(world: World): UnblockAction | null {
   const columns = [...new Set(['c1', 'c2', ...Object.keys(world.clients)])].map((client) =>
     columnOf(world, client),
   );
@@ -168,17 +168,17 @@ export function nextHelp(world: World): Help | null {
   if (victim !== undefined)
     return {
       label: t('Roll back {name}', { name: victim.name }),
-      wish: { type: 'step', client: victim.client, step: { does: 'rollback' }, way: {} },
+      request: { type: 'step', client: victim.client, step: { does: 'rollback' }, way: {} },
     };
   const [unfinished] = ready.flatMap(({ client, help }) => scanAgain(world, client) ?? help ?? []);
   if (unfinished !== undefined) return unfinished;
   if (columns.some(({ state }) => state === 'stuck')) return null;
-  if (ready.some(({ client }) => clientStanding(world, client).type === 'busy'))
+  if (ready.some(({ client }) => clientStatus(world, client).type === 'busy'))
     return firstRepair(world) ?? letTimePass();
   // A reader skips a lock that changes no value, so it would never resolve that lock.
   const left = heldLocks(world).findLast(
     ({ txn, lock }) =>
-      txn !== null && isLeft(world, txn) && ['Put', 'Delete'].includes(lock.lockType),
+      txn !== null && hasLeftLocks(world, txn) && ['Put', 'Delete'].includes(lock.lockType),
   );
   if (left === undefined) return firstRepair(world);
   const { key, lock } = left;
@@ -192,7 +192,7 @@ export function nextHelp(world: World): Help | null {
   if (client === undefined) return firstRepair(world);
   return {
     label: t('Have {client} read {key}', { client, key: shown(key) }),
-    wish: { type: 'step', client, step: { does: 'read', key }, way: {} },
+    request: { type: 'step', client, step: { does: 'read', key }, way: {} },
   };
 }
 

@@ -6,10 +6,10 @@ import type { ClientRequest, TxnMode } from '../../../tikv/client/request.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
 import { isInTransaction } from './obstacles.ts';
-import type { HandStep } from './offer.ts';
+import type { ManualStep } from './offer.ts';
 
 /** A step whose value is known. */
-export type PlainStep = Exclude<HandStep, { by: number }>;
+export type ResolvedStep = Exclude<ManualStep, { by: number }>;
 
 export interface StepOwner {
   readonly client: NodeId;
@@ -20,7 +20,7 @@ export interface StepOwner {
 
 const SCAN_LIMIT = 100;
 
-const BEGINS: Readonly<Record<Mode, TxnMode>> = {
+const BEGIN_OPTIONS: Readonly<Record<Mode, TxnMode>> = {
   none: {},
   'read-committed': { pessimistic: true, readCommitted: true },
   optimistic: {},
@@ -30,11 +30,11 @@ const BEGINS: Readonly<Record<Mode, TxnMode>> = {
 
 /** Returns no commands if the client's transaction has already begun. */
 export function beginCommands(world: World, { client, name, mode, path }: StepOwner): Command[] {
-  const request: ClientRequest = { type: 'begin', name, ...BEGINS[mode], ...path };
+  const request: ClientRequest = { type: 'begin', name, ...BEGIN_OPTIONS[mode], ...path };
   return isInTransaction(world, client) ? [] : [{ type: 'request', client, request }];
 }
 
-export function stepCommands(world: World, owner: StepOwner, step: PlainStep): Command[] {
+export function stepCommands(world: World, owner: StepOwner, step: ResolvedStep): Command[] {
   const { client, mode } = owner;
   const commitsAtOnce = mode === 'none' && step.does !== 'commit' && step.does !== 'rollback';
   const requests: ClientRequest[] = [
@@ -47,7 +47,7 @@ export function stepCommands(world: World, owner: StepOwner, step: PlainStep): C
   ];
 }
 
-function requestsOf(step: PlainStep, mode: Mode): ClientRequest[] {
+function requestsOf(step: ResolvedStep, mode: Mode): ClientRequest[] {
   if (step.does === 'commit')
     return [{ type: 'commit', name: null, ...(step.stepwise && { stepwise: true }) }];
   if (step.does === 'rollback') return [{ type: 'rollback', name: null }];
@@ -56,7 +56,7 @@ function requestsOf(step: PlainStep, mode: Mode): ClientRequest[] {
   const { key } = step;
   const lock: ClientRequest = { type: 'lock', keys: [key], wait: null };
   const get: ClientRequest = { type: 'txn-get', key };
-  const locksFirst = BEGINS[mode].pessimistic ? [lock] : [];
+  const locksFirst = BEGIN_OPTIONS[mode].pessimistic ? [lock] : [];
   switch (step.does) {
     case 'read':
       return [mode === 'lock-reads' ? lock : get];

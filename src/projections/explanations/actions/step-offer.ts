@@ -7,15 +7,15 @@ import { shown } from '../../state/format.ts';
 import { isBalance } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import { lastSeen } from '../../topics/attempts/accesses.ts';
-import { openUnit, unitsOf, type Unit } from '../../topics/attempts/units.ts';
-import { clientStanding } from '../../topics/clients/standing.ts';
-import { nextTransaction } from '../../topics/cluster/questions.ts';
-import { regionOfKey, versionsNow } from '../../topics/transactions/key-home.ts';
+import { openUnit, unitsOf, type WorkUnit } from '../../topics/attempts/units.ts';
+import { clientStatus } from '../../topics/clients/client-status.ts';
+import { nextTransaction } from '../../topics/cluster/selectors.ts';
+import { regionOfKey, versionsNow } from '../../topics/transactions/key-lookup.ts';
 import { advice } from '../../topics/wording/advice.ts';
 import { freeNames, keysAfterConversion, kindOfKey } from './key-kinds.ts';
 import { isIdle, isInTransaction, withSetup } from './obstacles.ts';
-import { cannot, type Offer, type StepWish } from './offer.ts';
-import { stepCommands, type PlainStep } from './step-commands.ts';
+import { unavailable, type ActionOffer, type StepRequest } from './offer.ts';
+import { stepCommands, type ResolvedStep } from './step-commands.ts';
 
 /** A cluster without transactional keys or samples gets these two accounts at the first step. */
 export function missingAccounts(world: World): Bytes[] {
@@ -25,9 +25,9 @@ export function missingAccounts(world: World): Bytes[] {
   return [names.next().value, names.next().value];
 }
 
-export function stepOffer(world: World, wish: StepWish): Offer {
-  const { client, step } = wish;
-  if (step.does === 'commit' && clientStanding(world, client).type === 'held') {
+export function stepOffer(world: World, request: StepRequest): ActionOffer {
+  const { client, step } = request;
+  if (step.does === 'commit' && clientStatus(world, client).type === 'held') {
     const commands = [{ type: 'continue-commit', client, toEnd: !step.stepwise } as const];
     return {
       ok: true,
@@ -40,18 +40,18 @@ export function stepOffer(world: World, wish: StepWish): Offer {
   }
   const units = unitsOf(world);
   const unit = openUnit(units, client);
-  const obstacle = clientObstacle(world, client) ?? stepObstacle(world, wish, unit);
-  if (obstacle !== null) return cannot(obstacle);
-  if (!('by' in step)) return planOf(world, { ...wish, step }, units, wish.formula);
+  const obstacle = clientObstacle(world, client) ?? stepObstacle(world, request, unit);
+  if (obstacle !== null) return unavailable(obstacle);
+  if (!('by' in step)) return planOf(world, { ...request, step }, units, request.formula);
   const { key, by } = step;
   const expression = by < 0 ? `${by}` : `+${by}`;
   const seen = unit && lastSeen(unit, key);
   if (seen === undefined) {
-    const read = planOf(world, { ...wish, step: { does: 'read', key } }, units, expression);
+    const read = planOf(world, { ...request, step: { does: 'read', key } }, units, expression);
     return read.ok ? { ...read, isReadFirst: true } : read;
   }
   if (seen !== null && !isBalance(seen))
-    return cannot(
+    return unavailable(
       t(
         '{key} = {value} is not a whole number, so nothing can be added to it. Write a value instead.',
         {
@@ -61,7 +61,7 @@ export function stepOffer(world: World, wish: StepWish): Offer {
       ),
     );
   const value = `${Number(seen) + by}`;
-  return planOf(world, { ...wish, step: { does: 'write', key, value } }, units, expression);
+  return planOf(world, { ...request, step: { does: 'write', key, value } }, units, expression);
 }
 
 function clientObstacle(world: World, client: NodeId): string | null {
@@ -76,8 +76,8 @@ function clientObstacle(world: World, client: NodeId): string | null {
 
 function stepObstacle(
   world: World,
-  { client, step, name }: StepWish,
-  unit: Unit | undefined,
+  { client, step, name }: StepRequest,
+  unit: WorkUnit | undefined,
 ): string | null {
   if ('key' in step)
     return kindOfKey(world, step.key) === 'raw' && !world.samples.raw.includes(step.key)
@@ -98,7 +98,7 @@ function stepObstacle(
  * The key whose refused lock forces the transaction to roll back. Otherwise a deadlock victim would commit half of its
  * work. Also, a pessimistic commit does not check keys that it has not locked, so it could overwrite another write.
  */
-export function refusedKey(unit: Unit | undefined): Bytes | undefined {
+export function refusedKey(unit: WorkUnit | undefined): Bytes | undefined {
   const steps = unit?.mode === 'none' ? [] : (unit?.attempts.at(-1)?.steps ?? []);
   return steps.find(
     ({ failure, isBuffered, parts }) =>
@@ -108,16 +108,17 @@ export function refusedKey(unit: Unit | undefined): Bytes | undefined {
 
 function planOf(
   world: World,
-  { client, step, way, name: named }: StepWish & { readonly step: PlainStep },
-  units: readonly Unit[],
+  { client, step, way, name: named }: StepRequest & { readonly step: ResolvedStep },
+  units: readonly WorkUnit[],
   expression?: string,
-): Offer {
-  const { mode: wanted = 'optimistic', ...path } = way;
+): ActionOffer {
+  const { mode: requestedMode = 'optimistic', ...path } = way;
   const open = openWork(world, units, client);
   const name = open?.name ?? named ?? freeName(world, units);
   // A plain `begin` cannot ask for locking reads, so a step that names its transaction may.
-  const locksReads = name === named && open?.mode === 'pessimistic' && wanted === 'lock-reads';
-  const mode = open === undefined || locksReads ? wanted : open.mode;
+  const locksReads =
+    name === named && open?.mode === 'pessimistic' && requestedMode === 'lock-reads';
+  const mode = open === undefined || locksReads ? requestedMode : open.mode;
   const create = missingAccounts(world);
   const offer = withSetup(
     world,
@@ -130,7 +131,7 @@ function planOf(
   );
   if (!offer.ok) return offer;
   const isFirst = units.every(
-    ({ fate, attempts }) => fate !== 'open' && attempts[0]?.mark === null,
+    ({ status, attempts }) => status !== 'open' && attempts[0]?.mark === null,
   );
   return {
     ...offer,
@@ -140,7 +141,7 @@ function planOf(
 }
 
 /** A transaction that got no timestamp is missing from the cluster's lists, but its row still uses its name. */
-function freeName(world: World, units: readonly Unit[]): string {
+function freeName(world: World, units: readonly WorkUnit[]): string {
   for (let skipped = 0; ; skipped += 1) {
     const name = nextTransaction(world, skipped);
     // In a sentence, the name "I" would read as a pronoun.
@@ -151,9 +152,9 @@ function freeName(world: World, units: readonly Unit[]): string {
 /** The name and mode of the client's open transaction, even if it began before the log. */
 export function openWork(
   world: World,
-  units: readonly Unit[],
+  units: readonly WorkUnit[],
   client: NodeId,
-): Pick<Unit, 'name' | 'mode'> | undefined {
+): Pick<WorkUnit, 'name' | 'mode'> | undefined {
   const unit = openUnit(units, client);
   const txn = world.transactions.list.findLast((each) => each.client === client);
   if (unit !== undefined || txn?.endedAt !== null) return unit;

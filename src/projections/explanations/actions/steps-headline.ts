@@ -9,10 +9,10 @@ import { verdictOf } from '../../topics/attempts/verdict.ts';
 import { listed } from '../../state/format.ts';
 import { BALANCE } from './offer.ts';
 import { missingAccounts } from './step-offer.ts';
-import { isSound } from '../narrator/troubles.ts';
-import type { Kind, Told, Words } from '../narrator/told.ts';
+import { isSound } from '../narrator/cluster-problems.ts';
+import type { NarrationKind, Narration, Wording } from '../narrator/narration.ts';
 
-const ALARMS: ReadonlySet<Kind> = new Set([
+const ALARMS: ReadonlySet<NarrationKind> = new Set([
   'broken',
   'data-lost',
   'stopped',
@@ -22,8 +22,8 @@ const ALARMS: ReadonlySet<Kind> = new Set([
 ]);
 
 /** Returns null to keep the narrator's own headline. */
-export function stepsHeadline(world: World, told: Told): Words | null {
-  if (told.pace !== 'rest' || ALARMS.has(told.kind)) return null;
+export function stepsHeadline(world: World, narration: Narration): Wording | null {
+  if (narration.pace !== 'rest' || ALARMS.has(narration.kind)) return null;
   const units = unitsOf(world);
   const missing = missingAccounts(world);
   if (units.every(({ isSetup }) => isSetup))
@@ -67,7 +67,7 @@ export function stepsHeadline(world: World, told: Told): Words | null {
   }
   if (verdict.type === 'serial' && verdict.aborted.length === 0) return { what, then: why };
   return {
-    what: told.what,
-    then: paragraph([told.then, what, verdict.type === 'unjudged' ? why : null]),
+    what: narration.what,
+    then: paragraph([narration.then, what, verdict.type === 'unjudged' ? why : null]),
   };
 }

@@ -15,26 +15,26 @@ import {
   openOperations,
   replicasOf,
   storesOf,
-} from '../../topics/cluster/questions.ts';
+} from '../../topics/cluster/selectors.ts';
 import { hasCuts } from '../../topics/cluster/reach.ts';
 import { mapRegions } from '../../topics/cluster/region-map.ts';
 import { nodeNames, shown } from '../../state/format.ts';
-import { type Transaction, versionsOn } from '../../state/mvcc.ts';
+import { type TrackedTxn, versionsOn } from '../../state/mvcc.ts';
 import { operatorOn } from '../../state/pd.ts';
 import { isSetupOp } from '../../state/samples.ts';
 import type { World } from '../../state/world.ts';
 import { shortfallsOf } from '../../topics/status/availability.ts';
 import { regionStatus } from '../../topics/status/region-status.ts';
-import { leaderOfKey, regionOfKey } from '../../topics/transactions/key-home.ts';
+import { leaderOfKey, regionOfKey } from '../../topics/transactions/key-lookup.ts';
 import { txnState } from '../../topics/transactions/transaction.ts';
 import { killLeaderWords } from './first-step.ts';
 import { regionObstacle } from './obstacles.ts';
-import type { Wish } from './offer.ts';
+import type { TryRequest } from './offer.ts';
 import { offerOf } from './offers.ts';
 import { firstRepair } from './repair.ts';
 
-export const ACTS = ['elect', 'copy', 'split', 'lock'] as const;
-export type TourAct = (typeof ACTS)[number];
+export const TOUR_ACTS = ['elect', 'copy', 'split', 'lock'] as const;
+export type TourAct = (typeof TOUR_ACTS)[number];
 
 interface Labeled {
   readonly label: string;
@@ -43,7 +43,7 @@ interface Labeled {
 
 export type TourStep =
   | (Labeled & { readonly type: 'command'; readonly command: Command })
-  | (Labeled & { readonly type: 'wish'; readonly wish: Wish })
+  | (Labeled & { readonly type: 'try'; readonly request: TryRequest })
   /** The cluster is at work on the last step. */
   | { readonly type: 'watch'; readonly label: string }
   /** No step would work, and no command can repair that. */
@@ -64,14 +64,15 @@ export function tourOf(world: World, isSettled: boolean): Tour {
   if (transfers.some((txn) => txnState(txn) === 'done'))
     return { act: 'lock', step: { type: 'end' } };
   const transfer = transfers.at(-1);
-  if (transfer !== undefined || isAsked(world, 'move')) return lockAct(world, transfer, isSettled);
+  if (transfer !== undefined || isRequestOpen(world, 'move'))
+    return lockAct(world, transfer, isSettled);
   const killedAt = leaderKilledAt(world);
   if (killedAt === null)
     return { act: null, step: repair(world) ?? electing(world) ?? killLeader(world) };
   const writes = world.timeline.writes.filter(
     ({ op, startedAt }) => startedAt >= killedAt && !isSetupOp(world, op),
   );
-  const isWriting = isAsked(world, 'put') || isAsked(world, 'commit');
+  const isWriting = isRequestOpen(world, 'put') || isRequestOpen(world, 'commit');
   if (!writes.some(({ outcome }) => outcome === 'ok'))
     return isWriting
       ? { act: 'copy', step: watch(world, t('Copying…')) }
@@ -87,10 +88,10 @@ export function tourOf(world: World, isSettled: boolean): Tour {
     : { act: 'copy', step: first ?? split(world) };
 }
 
-const isTransfer = ({ reads, buffer }: Transaction): boolean =>
+const isTransfer = ({ reads, buffer }: TrackedTxn): boolean =>
   reads.length > 0 && buffer.length === 2;
 
-const isAsked = (world: World, type: ClientRequest['type']): boolean =>
+const isRequestOpen = (world: World, type: ClientRequest['type']): boolean =>
   openOperations(world).some(
     ({ op, request }) => request.type === type && !isSetupOp(world, op) && !isLoadOp(op),
   );
@@ -113,7 +114,7 @@ function leaderKilledAt({ timeline }: World): Micros | null {
 
 const COMMIT_ARRIVES: Micros = 200_000;
 
-function lockAct(world: World, transfer: Transaction | undefined, isSettled: boolean): Tour {
+function lockAct(world: World, transfer: TrackedTxn | undefined, isSettled: boolean): Tour {
   const key = transfer?.buffer.find(([each]) => each !== transfer.primary)?.[0] ?? '';
   const node = leaderOfKey(world, key);
   if (transfer !== undefined && node !== null && isReadyForKill(world, transfer)) {
@@ -130,7 +131,12 @@ function lockAct(world: World, transfer: Transaction | undefined, isSettled: boo
   const mayCommit =
     transfer?.committedAt === null &&
     world.at < (transfer.committingAt ?? -Infinity) + COMMIT_ARRIVES;
-  if (mayCommit || isAsked(world, 'move') || isAsked(world, 'read') || (isCommitted && !isSettled))
+  if (
+    mayCommit ||
+    isRequestOpen(world, 'move') ||
+    isRequestOpen(world, 'read') ||
+    (isCommitted && !isSettled)
+  )
     return { act: 'lock', step: watch(world, t('Moving the money…')) };
   const step =
     repair(world) ??
@@ -150,14 +156,14 @@ function finish(world: World, client: NodeId, key: Bytes): TourStep {
       hint: t('It has forgotten the transfer'),
     };
   }
-  return wishStep(world, { type: 'request', client, request: { type: 'get', key } }, () => ({
+  return tryStep(world, { type: 'request', client, request: { type: 'get', key } }, () => ({
     label: t('Read {name}', { name: shown(key) }),
     hint: t('See whether the money arrived'),
   }));
 }
 
 /** Followers apply a lock a moment after their leader, and the picture should show it on all of them. */
-function isReadyForKill(world: World, txn: Transaction): boolean {
+function isReadyForKill(world: World, txn: TrackedTxn): boolean {
   const isUndisturbed = (world.timeline.faults.at(-1)?.at ?? 0) < txn.begunAt;
   const isEverywhere = txn.keys.every(({ key, region }) =>
     replicasOf(world, region).every(
@@ -203,20 +209,20 @@ function killLeader(world: World): TourStep {
   return { type: 'command', command: must(offer.commands[0], 'a kill'), ...killLeaderWords() };
 }
 
-function wishStep(
+function tryStep(
   world: World,
-  wish: Wish,
+  tryRequest: TryRequest,
   words: (requests: readonly ClientRequest[]) => Labeled,
 ): TourStep {
-  const offer = offerOf(world, wish);
+  const offer = offerOf(world, tryRequest);
   if (!offer.ok)
     return offer.isBrief ? watch(world, t('Waiting for PD…')) : blocked(world, offer.reason);
   const requests = offer.commands.flatMap((each) => (each.type === 'request' ? each.request : []));
-  return { type: 'wish', wish, ...words(requests) };
+  return { type: 'try', request: tryRequest, ...words(requests) };
 }
 
 const write = (world: World): TourStep =>
-  wishStep(world, { type: 'write', restartsStores: true }, (requests) => {
+  tryStep(world, { type: 'write', restartsStores: true }, (requests) => {
     const { key, value } = must(
       requests.find((each) => 'value' in each),
       'a write',
@@ -232,13 +238,13 @@ const write = (world: World): TourStep =>
   });
 
 const split = (world: World): TourStep =>
-  wishStep(world, { type: 'split' }, () => ({
+  tryStep(world, { type: 'split' }, () => ({
     label: t('Split the data'),
     hint: t('So the stores share the work'),
   }));
 
 const move = (world: World): TourStep =>
-  wishStep(world, { type: 'move' }, (requests) => {
+  tryStep(world, { type: 'move' }, (requests) => {
     const { amount, from, to } = must(
       requests.find((each) => each.type === 'move'),
       'a transfer',

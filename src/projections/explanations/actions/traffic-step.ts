@@ -6,28 +6,28 @@ import { RATE_MAX, UNANSWERED_MAX, type Load } from '../../../tikv/client/load.t
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
 import { settingsFrom } from '../../../tikv/config.ts';
 import { SECOND, type NodeId } from '../../../tikv/ids.ts';
-import type { Bottleneck, Limit, StoreShare } from '../../state/bottleneck.ts';
+import type { Bottleneck, RateLimit, StoreShare } from '../../state/bottleneck.ts';
 import { nodeName } from '../../state/format.ts';
 import { linkKey, type World } from '../../state/world.ts';
-import { leaderOf } from '../../topics/cluster/questions.ts';
+import { leaderOf } from '../../topics/cluster/selectors.ts';
 import { mapRegions } from '../../topics/cluster/region-map.ts';
 import { balances, evictorOf } from '../../topics/traffic/balancing.ts';
 import { changedLoad } from '../../topics/traffic/changed-load.ts';
 import { shareOf } from '../../topics/traffic/limit-from-waits.ts';
 import { nextLimits } from '../../topics/traffic/next-limits.ts';
-import { missingStores } from '../narrator/troubles.ts';
+import { missingStores } from '../narrator/cluster-problems.ts';
 import { hasLossyLink, helpfulChanges } from './helpful-changes.ts';
-import type { Step } from './offer.ts';
+import type { SuggestedStep } from './offer.ts';
 import { offerOf } from './offers.ts';
 import { firstRepair } from './repair.ts';
-import { PARTS } from './split-offer.ts';
+import { SPLIT_PARTS } from './split-offer.ts';
 
 /** A request rate that overloads three stores, but not six. */
-const MORE = 100;
+const HIGH_RATE = 100;
 /** "Less traffic" uses this share of the measured throughput, because unevenly loaded stores saturate sooner. */
-const LESS = 0.7;
+const REDUCED_SHARE = 0.7;
 
-const UNDIAGNOSED: readonly Limit['type'][] = [
+const UNDIAGNOSED: readonly RateLimit['type'][] = [
   'stopped',
   'measuring',
   'moving',
@@ -37,44 +37,56 @@ const UNDIAGNOSED: readonly Limit['type'][] = [
 
 type Sender = NonNullable<World['traffic']['lastLoad']>;
 
-const changing = ({ client, load }: Sender, label: string, change: Partial<Load>): Step => ({
+const loadChangeStep = (
+  { client, load }: Sender,
+  label: string,
+  change: Partial<Load>,
+): SuggestedStep => ({
   label,
   command: { type: 'load', client, load: changedLoad(load, change) },
 });
 
-const wishing = (
+const tryStep = (
   world: World,
   label: string,
   type: 'divide' | 'grow' | 'scatter' | 'kill' | 'repair',
-): Step | null => (offerOf(world, { type }).ok ? { label, wish: { type } } : null);
+): SuggestedStep | null => (offerOf(world, { type }).ok ? { label, request: { type } } : null);
 
-export function trafficStep(world: World, sender: Sender, held: Bottleneck): Step | null {
+export function trafficStep(
+  world: World,
+  sender: Sender,
+  bottleneck: Bottleneck,
+): SuggestedStep | null {
   const { client, load } = sender;
-  const { limit } = held;
+  const { limit } = bottleneck;
   if (world.nodes[client]?.status === 'down')
     return {
       label: t('Bring {store} back', { store: client }),
       command: { type: 'restart', node: client },
     };
   if (limit.type === 'stopped' && world.nodes[client]?.status === 'up')
-    return changing(sender, t('Start the traffic'), {});
+    return loadChangeStep(sender, t('Start the traffic'), {});
   const repair = firstRepair(world);
   // Another load is running too, so changing this one may not help.
   if (world.traffic.demand.rate !== load.rate) return repair;
-  if (limit.type === 'keeps-up') return repair ?? harderStep(world, sender, held);
+  if (limit.type === 'keeps-up') return repair ?? harderStep(world, sender, bottleneck);
   if (UNDIAGNOSED.includes(limit.type)) return repair;
-  if (repair !== null && gainsFromStore(world, held)) return repair;
-  return remedy(world, sender, held) ?? lessTraffic(world, sender, held);
+  if (repair !== null && gainsFromStore(world, bottleneck)) return repair;
+  return remedy(world, sender, bottleneck) ?? lessTraffic(world, sender, bottleneck);
 }
 
-function lessTraffic(world: World, sender: Sender, { done, stores }: Bottleneck): Step | null {
+function lessTraffic(
+  world: World,
+  sender: Sender,
+  { done, stores }: Bottleneck,
+): SuggestedStep | null {
   // A link loses the same share of the requests at any rate.
   if (hasLossyLink(world)) return null;
   // A Region behind a slow link reaches its limit of open requests long before the others do.
   const latencies = stores.map((store) => world.links[linkKey(sender.client, store)]?.latency ?? 0);
   const overSlowestLink = (UNANSWERED_MAX * SECOND) / (2 * Math.max(1, ...latencies));
-  const rate = Math.floor((Math.min(done, overSlowestLink) * LESS) / 10) * 10;
-  return rate > 0 ? changing(sender, t('Less traffic'), { rate }) : null;
+  const rate = Math.floor((Math.min(done, overSlowestLink) * REDUCED_SHARE) / 10) * 10;
+  return rate > 0 ? loadChangeStep(sender, t('Less traffic'), { rate }) : null;
 }
 
 /** A returning store helps only if it relieves the saturated ones. With many replicas, it mostly adds one more copy to write. */
@@ -90,42 +102,42 @@ function gainsFromStore(world: World, { limit, stores, regions }: Bottleneck): b
 }
 
 /** The cluster keeps up, so this step puts more strain on it. */
-function harderStep(world: World, sender: Sender, held: Bottleneck): Step | null {
+function harderStep(world: World, sender: Sender, bottleneck: Bottleneck): SuggestedStep | null {
   const { load } = sender;
   if (world.settings['cpu.request-time'] === 0) return null;
-  const isSpread = held.regions.length > 1 && trafficOptions(load).path === 'leader';
+  const isSpread = bottleneck.regions.length > 1 && trafficOptions(load).path === 'leader';
   const hasTried = (keys: Load['keys']): boolean =>
     world.deeds.list.some(({ command }) => command.type === 'load' && command.load.keys === keys);
-  if (isSpread && hasTried('growing') && !hasTried('one') && load.rate > MORE / 2)
-    return changing(sender, t('Try one key'), { keys: 'one' });
-  if (load.rate < MORE) return changing(sender, t('More traffic'), { rate: MORE });
+  if (isSpread && hasTried('growing') && !hasTried('one') && load.rate > HIGH_RATE / 2)
+    return loadChangeStep(sender, t('Try one key'), { keys: 'one' });
+  if (load.rate < HIGH_RATE) return loadChangeStep(sender, t('More traffic'), { rate: HIGH_RATE });
   if (isSpread && !hasTried('growing'))
-    return changing(sender, t('Try growing keys'), { keys: 'growing' });
+    return loadChangeStep(sender, t('Try growing keys'), { keys: 'growing' });
   return load.rate < RATE_MAX
-    ? changing(sender, t('More traffic'), { rate: RATE_MAX })
-    : wishing(world, t('Kill a leader'), 'kill');
+    ? loadChangeStep(sender, t('More traffic'), { rate: RATE_MAX })
+    : tryStep(world, t('Kill a leader'), 'kill');
 }
 
-function remedy(world: World, sender: Sender, held: Bottleneck): Step | null {
-  const { limit, stores, idle, regions } = held;
+function remedy(world: World, sender: Sender, bottleneck: Bottleneck): SuggestedStep | null {
+  const { limit, stores, idle, regions } = bottleneck;
   const { reads, keys } = trafficOptions(sender.load);
-  const helps = helpfulChanges(world, sender.load, held);
-  const divide = (): Step | null =>
-    helps.moreRegions ? wishing(world, t('Split the data'), 'divide') : null;
-  const spread = (): Step | null => {
+  const helps = helpfulChanges(world, sender.load, bottleneck);
+  const divide = (): SuggestedStep | null =>
+    helps.moreRegions ? tryStep(world, t('Split the data'), 'divide') : null;
+  const spread = (): SuggestedStep | null => {
     const split = divide();
     if (keys === 'all' || !helps.moreRegions) return split;
-    return wishing(
+    return tryStep(
       world,
       split ? t('Split and scatter the keys') : t('Scatter the keys'),
       'scatter',
     );
   };
-  const { processors, isLatchBusy, isQueueShort, faults } = nextLimits(world, held);
+  const { processors, isLatchBusy, isQueueShort, faults } = nextLimits(world, bottleneck);
   // No single step removes two limits. However, scattered keys are written in parallel, however slow each write is.
   if (faults !== null && (limit.type !== 'latch' || hasLossyLink(world))) return null;
   if (isQueueShort) return null;
-  const hasRoom = processors.length === 0 && !isLatchBusy;
+  const hasHeadroom = processors.length === 0 && !isLatchBusy;
   switch (limit.type) {
     case 'one-leader':
     case 'hot-region':
@@ -134,33 +146,33 @@ function remedy(world: World, sender: Sender, held: Bottleneck): Step | null {
       return spread();
     case 'one-key':
       return reads === 100 && stores.length - idle.length > 1
-        ? changing(sender, t('Read from followers'), { path: 'any' })
+        ? loadChangeStep(sender, t('Read from followers'), { path: 'any' })
         : spread();
     case 'replicas-full':
       return idle.length > 0 && balances(world, 'region') ? spread() : null;
     case 'latch':
-      return hasRoom ? changing(sender, t('Scatter the keys'), { keys: 'all' }) : null;
+      return hasHeadroom ? loadChangeStep(sender, t('Scatter the keys'), { keys: 'all' }) : null;
     case 'copying':
     case 'all-full':
-      return helps.moreStores ? wishing(world, t('Add three stores'), 'grow') : null;
+      return helps.moreStores ? tryStep(world, t('Add three stores'), 'grow') : null;
     case 'uneven':
       return (
         (helps.moreLeaders ? endEviction(world, limit.least.store) : null) ??
-        (regions.length < PARTS ? divide() : null) ??
-        (balances(world, 'leader') ? null : leaderMove(world, held, limit.most))
+        (regions.length < SPLIT_PARTS ? divide() : null) ??
+        (balances(world, 'leader') ? null : leaderMove(world, bottleneck, limit.most))
       );
     case 'short-queue':
-      return hasRoom ? longerQueues() : null;
+      return hasHeadroom ? longerQueues() : null;
     case 'slowed':
-      return hasRoom || helps.repair
-        ? wishing(world, t('Repair the faulty parts'), 'repair')
+      return hasHeadroom || helps.repair
+        ? tryStep(world, t('Repair the faulty parts'), 'repair')
         : null;
     default:
       return null;
   }
 }
 
-const longerQueues = (): Step => ({
+const longerQueues = (): SuggestedStep => ({
   label: t('Lengthen the queues'),
   command: {
     type: 'config-set',
@@ -169,7 +181,7 @@ const longerQueues = (): Step => ({
   },
 });
 
-function endEviction(world: World, node: NodeId): Step | null {
+function endEviction(world: World, node: NodeId): SuggestedStep | null {
   const name = evictorOf(world, node);
   const store = Object.values(world.pd.stores).find((each) => each.node === node)?.id;
   return name === 'evict-leader-scheduler' && store !== undefined
@@ -181,14 +193,15 @@ function endEviction(world: World, node: NodeId): Step | null {
 }
 
 /** The move lasts only while PD is not balancing the leaders itself. */
-function leaderMove(world: World, held: Bottleneck, most: StoreShare): Step | null {
+function leaderMove(world: World, bottleneck: Bottleneck, most: StoreShare): SuggestedStep | null {
   for (const { id: region, voters } of mapRegions(world)) {
-    if (!held.regions.includes(region) || leaderOf(world, region)?.store !== most.store) continue;
+    if (!bottleneck.regions.includes(region) || leaderOf(world, region)?.store !== most.store)
+      continue;
     const to = Object.values(world.pd.stores).find(
       ({ node }) =>
         voters.includes(node) &&
-        !held.full.includes(node) &&
-        shareOf(world, held, node).leads + 1 < most.leads,
+        !bottleneck.full.includes(node) &&
+        shareOf(world, bottleneck, node).leads + 1 < most.leads,
     );
     if (to !== undefined)
       return {

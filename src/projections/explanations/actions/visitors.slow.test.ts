@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest';
 import { below, newRng, pick, type Rng } from '../../../base/rng.ts';
 import { narrate } from '../narrator/narrate.ts';
-import { STAGED } from './offer.ts';
+import { STAGED_ACTIONS } from './offer.ts';
 import { actionAround, isSetup } from '../../../sim/mark.ts';
 import { NarrationOracle } from '../../../testing/harness/oracles/narration-oracle.ts';
 import {
@@ -13,9 +13,9 @@ import {
   pressNext,
   tourNow,
   undoNewest,
-} from '../../../testing/harness/drivers/visitor.ts';
+} from '../../../testing/harness/drivers/new-user.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
-import type { Lab } from '../../../lab/lab.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
 import type { RunAnswer } from '../../../lab/verbs/answers.ts';
 import { sampled } from '../../../testing/harness/whole-matrix.ts';
 
@@ -25,7 +25,7 @@ const PER_TEST = 25;
 const SIX = ['write', 'split', 'move', 'conflict', 'kill', 'store'];
 
 /** Checks that a refused action has a reason and changes nothing, and that an accepted one counts as a single action. */
-async function attempt(lab: Lab, action: () => Promise<RunAnswer | null>) {
+async function attempt(lab: ClusterLab, action: () => Promise<RunAnswer | null>) {
   const from = lab.conductor.commands.length;
   const answer = await action();
   const { commands } = lab.conductor;
@@ -35,11 +35,11 @@ async function attempt(lab: Lab, action: () => Promise<RunAnswer | null>) {
   expect(commands, answer.reason).toHaveLength(from);
 }
 
-function doSomething(lab: Lab, rng: Rng): Promise<unknown> {
+function doSomething(lab: ClusterLab, rng: Rng): Promise<unknown> {
   const node = () => pick(rng, Object.keys(lab.world.nodes));
   const roll = below(rng, 100);
   if (roll < 40) return attempt(lab, () => pressNext(lab));
-  if (roll < 48) return attempt(lab, () => lab.run(`try ${pick(rng, STAGED)}`));
+  if (roll < 48) return attempt(lab, () => lab.run(`try ${pick(rng, STAGED_ACTIONS)}`));
   if (roll < 70) return attempt(lab, () => lab.run(`try ${pick(rng, SIX)}`));
   if (roll < 78) return undoNewest(lab);
   if (roll < 80) return lab.conductor.give({ type: 'power-cut', kept: [] });
@@ -64,9 +64,9 @@ async function visit(seed: number) {
     if (lab.world.changes === seen) return false;
     seen = lab.world.changes;
     const { now } = lab.conductor;
-    const told = narrate(lab.world, now);
-    const [problem] = oracle.check(told, now);
-    if (problem !== undefined) throw new Error(`${told.what} ${told.then} ${problem}`);
+    const narration = narrate(lab.world, now);
+    const [problem] = oracle.check(narration, now);
+    if (problem !== undefined) throw new Error(`${narration.what} ${narration.then} ${problem}`);
     const keys = drawnKeys(lab);
     if (keys.some((key, place) => key <= (keys[place - 1] ?? '')))
       throw new Error(`The picture has ${keys.join(' ')}.`);

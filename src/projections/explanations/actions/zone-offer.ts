@@ -9,13 +9,13 @@ import type { World } from '../../state/world.ts';
 import { zoneNames } from '../../topics/cluster/zone.ts';
 import { labeling } from '../../topics/commands/labels.ts';
 import { pdObstacle } from './obstacles.ts';
-import { cannot, type Offer } from './offer.ts';
+import { unavailable, type ActionOffer } from './offer.ts';
 
 const FAR: Micros = 80_000;
 
-export function zoneOffer(world: World, node: NodeId, zone: string): Offer {
+export function zoneOffer(world: World, node: NodeId, zone: string): ActionOffer {
   const obstacle = world.nodes[node]?.kind === 'store' ? pdObstacle(world) : null;
-  if (obstacle !== null) return cannot(obstacle);
+  if (obstacle !== null) return unavailable(obstacle);
   const { geography } = world;
   const known = zoneNames(world);
   const distances = (known.includes(zone) ? [] : [zone, ...known, null])
@@ -24,7 +24,7 @@ export function zoneOffer(world: World, node: NodeId, zone: string): Offer {
       const timing = { latency: b === zone ? WITHIN_ZONE : FAR, jitter: 0 };
       return { type: 'distance', a: zone, b, timing };
     });
-  const kept = (geography.labels[node] ?? []).filter(({ key }) => key !== 'zone');
+  const otherLabels = (geography.labels[node] ?? []).filter(({ key }) => key !== 'zone');
   return {
     ok: true,
     hint: t('A new zone starts with {near} within it, and {far} to everything else.', {
@@ -33,6 +33,6 @@ export function zoneOffer(world: World, node: NodeId, zone: string): Offer {
     }),
     clients: [],
     setup: null,
-    commands: [...distances, labeling(node, [{ key: 'zone', value: zone }, ...kept])],
+    commands: [...distances, labeling(node, [{ key: 'zone', value: zone }, ...otherLabels])],
   };
 }

@@ -5,15 +5,15 @@ import { paragraph, t } from '../../../language/translate.ts';
 import { storeNode, type Micros } from '../../../tikv/ids.ts';
 import type { OperatorPlan } from '../../../tikv/pd/operator-types.ts';
 import { movesOf } from '../../state/pd.ts';
-import { commandText } from '../../topics/commands/all.ts';
+import { commandText } from '../../topics/commands/command-words.ts';
 import { journalWords } from '../../topics/journal/journal-sentences.ts';
 import { duration, listed, nameIn, nodeName, nodeNames, shown } from '../../state/format.ts';
-import type { ActivityItem, Single, Topic } from '../../state/activity.ts';
+import type { ActivityItem, SingleEvent, ActivityTopic } from '../../state/activity.ts';
 import type { World } from '../../state/world.ts';
 import { keysWord } from '../../topics/transactions/txn-words.ts';
-import { asSentence, withoutStop } from '../../topics/wording/line.ts';
+import { asSentence, withoutPeriod } from '../../topics/wording/line.ts';
 import { endedHeadline } from '../../topics/clients/outcome-words.ts';
-import { actorSubject, OWN_VOICE, type Voice } from '../../topics/wording/voice.ts';
+import { actorSubject, AS_USER, type Perspective } from '../../topics/wording/perspective.ts';
 import { changeText, turnText } from './traffic-rows.ts';
 import { firstFew } from '../../topics/clients/request-words.ts';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -29,13 +29,13 @@ export interface BrokenInvariant {
 const fewKeys = (keys: readonly Bytes[]): string =>
   keys.length > 3 ? firstFew(keys, 2, shown) : keysWord(keys);
 
-export function itemText(item: ActivityItem, voice: Voice = OWN_VOICE): string {
+export function itemText(item: ActivityItem, perspective: Perspective = AS_USER): string {
   const { count } = item;
   switch (item.type) {
     case 'single': {
-      const sentence = byType(SINGLES, item.single, voice);
+      const sentence = byType(SINGLES, item.single, perspective);
       if (count === 1) return sentence;
-      return t('{what} ({count, number} times).', { what: withoutStop(sentence), count });
+      return t('{what} ({count, number} times).', { what: withoutPeriod(sentence), count });
     }
     case 'elections':
       return electionsText(item);
@@ -119,7 +119,7 @@ export function itemText(item: ActivityItem, voice: Voice = OWN_VOICE): string {
   }
 }
 
-const SINGLES: ByType<Single, string, [voice: Voice]> = {
+const SINGLES: ByType<SingleEvent, string, [perspective: Perspective]> = {
   command: commandSentence,
   setup: ({ converted, written, started }) =>
     paragraph([
@@ -135,7 +135,7 @@ const SINGLES: ByType<Single, string, [voice: Voice]> = {
   // Only a PD group has leader changes, so the first member is called PD1 rather than PD.
   'pd-leader': ({ member }) => t('{member} became PD’s leader.', { member: member.toUpperCase() }),
   'pd-refused': ({ reason }) =>
-    t('PD refused. {reason}.', { reason: withoutStop(journalWords(reason)) }),
+    t('PD refused. {reason}.', { reason: withoutPeriod(journalWords(reason)) }),
   'store-down': ({ store }) => t('PD marked {store} as down.', { store: nodeName(store) }),
   'store-empty': ({ store }) =>
     t('{store} has left the cluster for good.', { store: nodeName(store) }),
@@ -143,12 +143,12 @@ const SINGLES: ByType<Single, string, [voice: Voice]> = {
 
 /** The commands that beginners use most have simpler sentences here than in the event list. */
 function commandSentence(
-  { given, hitsLeader, traffic }: Omit<Extract<Single, { type: 'command' }>, 'type'>,
-  voice: Voice,
+  { given: issued, hitsLeader, traffic }: Omit<Extract<SingleEvent, { type: 'command' }>, 'type'>,
+  perspective: Perspective,
 ): string {
-  const { command } = given;
-  const actor = actorSubject(voice.actor);
-  const node = 'node' in command && command.node !== null ? nameIn(given, command.node) : '';
+  const { command } = issued;
+  const actor = actorSubject(perspective.actor);
+  const node = 'node' in command && command.node !== null ? nameIn(issued, command.node) : '';
   if (command.type === 'kill')
     return hitsLeader
       ? t('{actor} killed {node}, the leader.', { actor, node })
@@ -173,7 +173,7 @@ function commandSentence(
     command.groups.flat().length > 2
   ) {
     const [nodes = '', others = ''] = command.groups.map((group) =>
-      listed(group.map((each) => nameIn(given, each))),
+      listed(group.map((each) => nameIn(issued, each))),
     );
     return asSentence(t('{actor} cut {nodes} off from {others}', { actor, nodes, others }));
   }
@@ -182,7 +182,7 @@ function commandSentence(
     const store = nodeName(storeNode(command.request.store));
     return t('{actor} asked PD to retire {store}.', { actor, store });
   }
-  return asSentence(commandText(given, voice) ?? '');
+  return asSentence(commandText(issued, perspective) ?? '');
 }
 
 function electionsText(item: ActivityItem & { readonly type: 'elections' }): string {
@@ -215,7 +215,7 @@ function moveText({ regionId: region, steps }: OperatorPlan): string {
   return t('PD gave Region {region} a new leader.', { region });
 }
 
-type Kind = Topic | Exclude<ActivityItem['type'], 'single'>;
+type Kind = ActivityTopic | Exclude<ActivityItem['type'], 'single'>;
 
 const kindOf = (item: ActivityItem): Kind => (item.type === 'single' ? item.topic : item.type);
 
@@ -284,6 +284,6 @@ export function explanationOf(world: World, item: ActivityItem): string | null {
   if (item.type === 'replica-moves' && !item.plan.steps.some(({ type }) => type === 'AddLearner'))
     return null;
   if (item.type === 'caught-up') return catchUpReason(item.snapshots > 0);
-  const isPromise = ['write', 'commit', 'gc', 'discarded'].includes(kind);
-  return isPromise && world.broken.length > 0 ? null : (EXPLANATIONS[kind]?.() ?? null);
+  const isGuarantee = ['write', 'commit', 'gc', 'discarded'].includes(kind);
+  return isGuarantee && world.broken.length > 0 ? null : (EXPLANATIONS[kind]?.() ?? null);
 }

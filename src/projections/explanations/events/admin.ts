@@ -1,25 +1,25 @@
 // Builds the event list's lines for admin commands and PD's orders. The journal abbreviates their details, as in
 // `+s4 ~s1` or `r5`.
 
-import { rich, t, type Part } from '../../../language/translate.ts';
+import { rich, t, type TextPart } from '../../../language/translate.ts';
 import type { EventOfType } from '../../../sim/record.ts';
 import { journalWords } from '../../topics/journal/journal-sentences.ts';
 import { listed, nodeName, series } from '../../state/format.ts';
-import { replicates, type LinesTable } from './table.ts';
+import { replicationLine, type LinesTable } from './lines-table.ts';
 
-export const admin = {
+export const adminLines = {
   'raftstore/admin-proposed': (event, site) =>
-    replicates(site, 'append', proposedParts(event, site.name), event.index),
+    replicationLine(site, 'append', proposedParts(event, site.name), event.index),
   'raftstore/admin-refused': ({ reason }, site) =>
-    replicates(
+    replicationLine(
       site,
       'refused',
       rich('{store} refused: {reason}', { store: site.name, reason: journalWords(reason) }),
     ),
   'raftstore/order-received': ({ order, detail, refused }, site) =>
     refused === null
-      ? replicates(site, 'append', ORDERS[order](site.name, detail))
-      : replicates(
+      ? replicationLine(site, 'append', ORDERS[order](site.name, detail))
+      : replicationLine(
           site,
           'refused',
           rich("{store} rejected PD's order: {reason}", {
@@ -32,7 +32,7 @@ export const admin = {
 function proposedParts(
   { command, detail, index }: EventOfType<'raftstore/admin-proposed'>,
   store: string,
-): Part[] {
+): TextPart[] {
   switch (command) {
     case 'change-peer':
       return rich('{store} proposed a membership change ({changes}) as entry {index}', {
@@ -79,8 +79,11 @@ const ORDERS = {
       changes: changesIn(detail),
     }),
   'transfer-leader': (store: string, detail: string) => {
-    const heirs = listed((detail.match(/s\d+/g) ?? []).map(nodeName), 'or');
-    return rich("{store} accepted PD's order to transfer leadership to {heirs}", { store, heirs });
+    const successors = listed((detail.match(/s\d+/g) ?? []).map(nodeName), 'or');
+    return rich("{store} accepted PD's order to transfer leadership to {heirs}", {
+      store,
+      heirs: successors,
+    });
   },
   split: (store: string) => rich("{store} accepted PD's order to split the Region", { store }),
   merge: (store: string, detail: string) =>

@@ -2,38 +2,38 @@
 
 import { rich } from '../../../language/translate.ts';
 import { missingLockOf } from '../../fold/fold-clients.ts';
-import { operation } from '../../topics/cluster/questions.ts';
+import { operation } from '../../topics/cluster/selectors.ts';
 import { commitMoment } from '../../topics/transactions/commit-step-words.ts';
-import { fault, type EventLine } from '../../topics/wording/event-line.ts';
+import { faultLine, type EventLine } from '../../topics/wording/event-line.ts';
 import { duration, nodeName } from '../../state/format.ts';
-import { setbackOf } from '../../topics/clients/setback.ts';
+import { hiddenCauseOf } from '../../topics/clients/hidden-cause.ts';
 import { callErrorWords } from '../../topics/clients/failure-words.ts';
 import { endedLine } from '../../topics/clients/outcome-words.ts';
 import { requestWords } from '../../topics/clients/request-words.ts';
-import { answerWords, subjectOf } from '../../topics/programs/wire-words.ts';
-import { endedBy, fateOf, type Ending } from '../../topics/programs/wire.ts';
-import { ofOperation, serves, type LinesTable, type Site } from './table.ts';
+import { responseWords, subjectOf } from '../../topics/programs/wire-words.ts';
+import { endedBy, requestStatusOf, type RequestEndEvent } from '../../topics/programs/wire.ts';
+import { operationLine, clientLine, type LinesTable, type EventContext } from './lines-table.ts';
 
 const GLYPHS = { ok: 'answer', failed: 'refused', undetermined: 'undetermined' } as const;
 
 /** A request from an outside program is not an operation, so its lines have no `op`. */
-function outsideEnd(event: Ending, { world, node, at }: Site): EventLine | null {
-  const asked = world.program?.open.find(({ op }) => op === event.op);
-  if (asked === undefined) return null;
-  const ended = endedBy(asked, event, at);
-  const { rpc } = asked;
-  const to = nodeName(asked.to);
-  const answer = answerWords(world, ended);
+function outsideEnd(event: RequestEndEvent, { world, node, at }: EventContext): EventLine | null {
+  const sent = world.program?.open.find(({ op }) => op === event.op);
+  if (sent === undefined) return null;
+  const ended = endedBy(sent, event, at);
+  const { rpc } = sent;
+  const to = nodeName(sent.to);
+  const answer = responseWords(world, ended);
   const parts =
     ended.answer === null
       ? rich('Your program’s {rpc} to {to} failed: {answer}', { rpc, to, answer })
       : rich('{to} answered your program’s {rpc}: {answer}', { to, rpc, answer });
   const isUnknown = ended.silence === 'timed-out';
-  const glyph = fateOf(ended) === 'ok' ? 'answer' : isUnknown ? 'undetermined' : 'refused';
-  return { glyph, family: 'clients', nodes: [node, asked.to], parts };
+  const glyph = requestStatusOf(ended) === 'ok' ? 'answer' : isUnknown ? 'undetermined' : 'refused';
+  return { glyph, family: 'clients', nodes: [node, sent.to], parts };
 }
 
-export const clients = {
+export const clientLines = {
   'client/outside-sent': ({ to, rpc, message }, { node }) => {
     const request = `${rpc} ${subjectOf([message])}`.trim();
     const parts = rich('Your program sent {request} to {to}', { request, to: nodeName(to) });
@@ -45,7 +45,7 @@ export const clients = {
     // A buffered write ends immediately, so the line for its end is enough.
     request.type === 'txn-put' || request.type === 'txn-delete'
       ? null
-      : ofOperation(
+      : operationLine(
           site,
           op,
           'client',
@@ -60,10 +60,10 @@ export const clients = {
       client: site.name,
       store: nodeName(to),
     });
-    return { ...ofOperation(site, op, 'client', parts), nodes: [site.node, to] };
+    return { ...operationLine(site, op, 'client', parts), nodes: [site.node, to] };
   },
   'client/backed-off': ({ op, waitMs, error }, site) =>
-    ofOperation(
+    operationLine(
       site,
       op,
       'refused',
@@ -81,13 +81,13 @@ export const clients = {
       return null;
     const missing = missingLockOf(world, { client: node, request });
     const open = operation(world, op);
-    const setback = open && setbackOf(world, open, outcome);
-    const ended = { unseen: [], ...open, request, outcome, ...missing, setback };
-    return ofOperation(site, op, GLYPHS[outcome.status], endedLine(site.name, ended));
+    const hiddenCause = open && hiddenCauseOf(world, open, outcome);
+    const ended = { unseen: [], ...open, request, outcome, ...missing, setback: hiddenCause };
+    return operationLine(site, op, GLYPHS[outcome.status], endedLine(site.name, ended));
   },
   'client/trap-met': ({ op, step }, { node, name: client }) => ({
     op,
-    ...fault(
+    ...faultLine(
       [node],
       rich('<strong>{client} lost its power</strong> {moment}', {
         client,
@@ -96,7 +96,7 @@ export const clients = {
     ),
   }),
   'client/load-ended': ({ operations }, site) =>
-    serves(
+    clientLine(
       site,
       'client',
       rich(

@@ -1,40 +1,40 @@
 // Builds the event list, whose lines follow the journal's order. Consecutive heartbeats share one line, and a missed
 // heartbeat gets its own. Messages that one step sent to several stores also share a line.
 
-import { rich, t, type Part } from '../../../language/translate.ts';
+import { rich, t, type TextPart } from '../../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
-import { heartbeatDue, operation, storesOf } from '../../topics/cluster/questions.ts';
+import { heartbeatDue, operation, storesOf } from '../../topics/cluster/selectors.ts';
 import { isRaw } from '../../../tikv/client/request.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { mapRegions, regionAt } from '../../topics/cluster/region-map.ts';
 import { keysNamed } from '../../topics/transactions/stages.ts';
 import { linkKey, newLink, type World } from '../../state/world.ts';
 import type { EventLine, Sending } from '../../topics/wording/event-line.ts';
-import { explain } from './all.ts';
+import { explainEvent } from './explain-event.ts';
 import { sendingParts } from './network.ts';
 import { nodeNames } from '../../state/format.ts';
-import type { Line } from '../../topics/wording/line.ts';
+import type { ListLine } from '../../topics/wording/line.ts';
 
 /** The maximum number of lines. The oldest are dropped first. */
-const LINES_KEPT = 20_000;
+const MAX_LINES = 20_000;
 /** The longest time between checks for overdue heartbeats, since a replica may start expecting one. */
-const LOOK_AGAIN: Micros = 100_000;
+const RECHECK_INTERVAL: Micros = 100_000;
 
-interface Beats {
+interface HeartbeatCounts {
   count: number;
   lost: number;
   late: number;
 }
 
 export interface EventList {
-  lines: Line[];
+  lines: ListLine[];
   /** The number of dropped lines, which is needed to find a line's position from its number. */
   dropped: number;
   /** The key of the newest line, if that line describes sent messages. */
   sending: string | null;
   /** The running count of heartbeats, or null if the newest line is about something else. */
-  beats: Beats | null;
+  beats: HeartbeatCounts | null;
   /** For each follower whose overdue heartbeat already has a line, when it last heard from its leader. */
   overdue: Record<string, number>;
   /** Until this instant, no further heartbeat can become overdue. */
@@ -53,9 +53,9 @@ export const newEventList = (): EventList => ({
 /** Adds one record to the list. Call this before `foldRecord`, because `world` must be the state before the record. */
 export function listRecord(list: EventList, world: World, record: JournalRecord): void {
   if (record.at > world.at) listOverdue(list, world, record);
-  if (isBeat(record)) return listBeat(list, world, record);
-  const told = explain(world, record);
-  if (told !== null) add(list, world, record, told);
+  if (isHeartbeatSent(record)) return listHeartbeat(list, world, record);
+  const eventLine = explainEvent(world, record);
+  if (eventLine !== null) add(list, world, record, eventLine);
 }
 
 /** The Regions that the operation has called or, before its first call, the Regions of its keys. */
@@ -82,7 +82,7 @@ export function rewoundList(
   if (last?.glyph === 'heartbeats') {
     lines.pop();
     for (const record of kept.slice(Math.max(0, last.n - (kept[0]?.n ?? 0))))
-      if (isBeat(record)) listBeat(rewound, world, record);
+      if (isHeartbeatSent(record)) listHeartbeat(rewound, world, record);
   }
   // Heartbeats that are already overdue have a line, so they must not be listed again.
   for (const store of storesOf(world))
@@ -92,44 +92,44 @@ export function rewoundList(
   return rewound;
 }
 
-function push(list: EventList, line: Line): void {
+function push(list: EventList, line: ListLine): void {
   list.lines.push(line);
   // Drop lines in batches, because removing one at a time would shift the whole array each time.
-  const tooMany = list.lines.length - LINES_KEPT;
-  if (tooMany <= LINES_KEPT / 4) return;
+  const tooMany = list.lines.length - MAX_LINES;
+  if (tooMany <= MAX_LINES / 4) return;
   list.lines = list.lines.slice(tooMany);
   list.dropped += tooMany;
 }
 
-function lineOf(record: JournalRecord, told: EventLine): Line {
+function lineOf(record: JournalRecord, eventLine: EventLine): ListLine {
   return {
     n: record.n,
     lastN: record.n,
     at: record.at,
-    glyph: told.glyph,
-    family: told.family,
-    parts: told.parts,
-    nodes: told.nodes,
-    region: told.region ?? null,
-    namesRegion: told.namesRegion ?? false,
-    index: told.index ?? null,
-    op: told.op ?? null,
-    act: told.act ?? null,
+    glyph: eventLine.glyph,
+    family: eventLine.family,
+    parts: eventLine.parts,
+    nodes: eventLine.nodes,
+    region: eventLine.region ?? null,
+    namesRegion: eventLine.namesRegion ?? false,
+    index: eventLine.index ?? null,
+    op: eventLine.op ?? null,
+    act: eventLine.act ?? null,
   };
 }
 
-function add(list: EventList, world: World, record: JournalRecord, told: EventLine): void {
+function add(list: EventList, world: World, record: JournalRecord, eventLine: EventLine): void {
   list.beats = null;
-  const { sending, op } = told;
+  const { sending, op } = eventLine;
   const key = sending === undefined ? null : sendingKey(record, sending);
   const last = list.lines.at(-1);
   if (sending === undefined || last === undefined || key !== list.sending)
     push(list, {
-      ...lineOf(record, told),
+      ...lineOf(record, eventLine),
       ...(op !== undefined && { opRegions: regionsOfOp(world, record, op) }),
     });
   else {
-    const nodes = [...last.nodes, ...told.nodes.slice(1)];
+    const nodes = [...last.nodes, ...eventLine.nodes.slice(1)];
     const parts = sendingParts(sending, nodes.slice(1));
     list.lines[list.lines.length - 1] = { ...last, nodes, lastN: record.n, parts };
   }
@@ -140,7 +140,7 @@ function add(list: EventList, world: World, record: JournalRecord, told: EventLi
 const sendingKey = ({ at, cause }: JournalRecord, { from, entries }: Sending): string =>
   [at, from, cause?.node, cause?.n, entries].join(' ');
 
-function isBeat({ event }: JournalRecord): boolean {
+function isHeartbeatSent({ event }: JournalRecord): boolean {
   return (
     event.type === 'network/sent' &&
     event.message.type === 'raft' &&
@@ -156,7 +156,7 @@ function isSlow(world: World, key: string): boolean {
   return link.latency + link.jitter > usual.latency + usual.jitter;
 }
 
-function listBeat(list: EventList, world: World, record: JournalRecord): void {
+function listHeartbeat(list: EventList, world: World, record: JournalRecord): void {
   const { event } = record;
   if (event.type !== 'network/sent') return;
   const beats = list.beats ?? { count: 0, lost: 0, late: 0 };
@@ -176,7 +176,7 @@ function listBeat(list: EventList, world: World, record: JournalRecord): void {
   list.beats = beats;
 }
 
-function beatsParts({ count, lost, late }: Beats): Part[] {
+function beatsParts({ count, lost, late }: HeartbeatCounts): TextPart[] {
   const heartbeats = t('{count, plural, one {# heartbeat} other {# heartbeats}}', { count });
   if (lost === 0)
     return late === 0
@@ -194,7 +194,7 @@ function beatsParts({ count, lost, late }: Beats): Part[] {
 function listOverdue(list: EventList, world: World, record: JournalRecord): void {
   if (record.at <= list.lookAgain) return;
   const late: { store: NodeId; due: number }[] = [];
-  let next = record.at + LOOK_AGAIN;
+  let next = record.at + RECHECK_INTERVAL;
   for (const store of storesOf(world)) {
     for (const replica of Object.values(world.replicas[store] ?? {})) {
       const due = heartbeatDue(world, replica);

@@ -1,8 +1,8 @@
 // Builds the event list's lines for sent and lost messages.
 
-import { rich, type Part } from '../../../language/translate.ts';
+import { rich, type TextPart } from '../../../language/translate.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
-import type { Message } from '../../../tikv/node/message.ts';
+import type { NodeMessage } from '../../../tikv/node/message.ts';
 import { flightSentBy, raftFlightsOf } from '../../state/flights.ts';
 import { isBackground, isHeartbeat, traitsOf } from '../../topics/network/message-kind.ts';
 import type { EventLine, Sending } from '../../topics/wording/event-line.ts';
@@ -10,9 +10,9 @@ import { entriesWord, nameIn, nodeName, nodeNames } from '../../state/format.ts'
 import { lossWords } from '../../topics/network/loss-words.ts';
 import type { World } from '../../state/world.ts';
 import { messageLabel } from '../../topics/network/message-label.ts';
-import type { LinesTable } from './table.ts';
+import type { LinesTable } from './lines-table.ts';
 
-export const network = {
+export const networkLines = {
   'network/sent': ({ from, to, message }, { world }) =>
     message.type === 'raft' ? sentLine(world, { from, to, message }) : null,
   'network/lost': ({ sent, reason }, { world }) => {
@@ -38,14 +38,14 @@ export const network = {
   },
 } satisfies LinesTable<'network'>;
 
-interface Sent {
+interface SentMessage {
   readonly from: NodeId;
   readonly to: NodeId;
-  readonly message: Extract<Message, { type: 'raft' }>;
+  readonly message: Extract<NodeMessage, { type: 'raft' }>;
 }
 
 /** Only messages that advance an election or a log get a line. The list counts heartbeats separately. */
-function sentLine(world: World, { from, to, message }: Sent): EventLine | null {
+function sentLine(world: World, { from, to, message }: SentMessage): EventLine | null {
   const { kind, beads, sign } = traitsOf(message);
   const { message: core, regionId: region } = message;
   if (kind === 'vote') {
@@ -66,7 +66,7 @@ function sentLine(world: World, { from, to, message }: Sent): EventLine | null {
   return { ...line, glyph: 'append-answer', index, parts };
 }
 
-export function sendingParts({ from, entries }: Sending, to: readonly NodeId[]): Part[] {
+export function sendingParts({ from, entries }: Sending, to: readonly NodeId[]): TextPart[] {
   const store = nodeName(from);
   const receivers = nodeNames(to);
   return entries === null
@@ -79,7 +79,7 @@ export function sendingParts({ from, entries }: Sending, to: readonly NodeId[]):
 }
 
 /** Whether the leader already knows that the follower has the entry, or is about to find out. */
-function isKnown(world: World, { from, to, message }: Sent): boolean {
+function isKnown(world: World, { from, to, message }: SentMessage): boolean {
   const { regionId: region, message: core } = message;
   const known = world.replicas[to]?.[region]?.progress.find(({ store }) => store === from);
   if ((known?.matched ?? 0) >= core.index) return true;

@@ -1,12 +1,12 @@
 // Builds the event list's lines for node events that no command caused directly, such as a panic.
 
 import { rich } from '../../../language/translate.ts';
-import { fault, mending } from '../../topics/wording/event-line.ts';
+import { faultLine, repairLine } from '../../topics/wording/event-line.ts';
 import { nameIn } from '../../state/format.ts';
-import { answerWords, culpritOf, yesOrNo } from '../../topics/rules/written-words.ts';
-import type { LinesTable } from './table.ts';
+import { ruleAnswerWords, culpritOf, yesOrNo } from '../../topics/rules/written-words.ts';
+import type { LinesTable } from './lines-table.ts';
 
-export const nodes = {
+export const nodeLines = {
   'node/panicked': ({ node, message }, { world }) => ({
     glyph: 'bug',
     family: 'faults',
@@ -21,17 +21,17 @@ export const nodes = {
   'node/rule-asked': (answer, { node, name }) =>
     answer.said === answer.tikvSays
       ? null
-      : fault(
+      : faultLine(
           [node],
           rich('<strong>Your rule said {answer} on {store}</strong>: {consequence}', {
             answer: yesOrNo(answer.said),
             store: name,
-            consequence: answerWords(answer),
+            consequence: ruleAnswerWords(answer),
           }),
         ),
   // A store's restart has its own line, which includes what was on its disk.
   'node/booted': ({ node, incarnation }, { world }) =>
     incarnation === 1 || world.nodes[node]?.kind === 'store'
       ? null
-      : mending('start', [node], rich('{node} restarted', { node: nameIn(world, node) })),
+      : repairLine('start', [node], rich('{node} restarted', { node: nameIn(world, node) })),
 } satisfies LinesTable<'node'>;

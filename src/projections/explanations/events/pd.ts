@@ -1,7 +1,7 @@
 // Builds the event list's lines for PD: its elections, the reports it receives, and its operators.
 
 import { equalPlain } from '../../../base/plain.ts';
-import { rich, type Part } from '../../../language/translate.ts';
+import { rich, type TextPart } from '../../../language/translate.ts';
 import type { EventOfType } from '../../../sim/record.ts';
 import { PD_NODE, storeNode, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import type { OperatorPlan, OperatorStep } from '../../../tikv/pd/operator-types.ts';
@@ -11,22 +11,22 @@ import type { EventLine } from '../../topics/wording/event-line.ts';
 import { duration, listed, nameIn, nodeName } from '../../state/format.ts';
 import {
   planWords,
-  rangeWords,
+  encodedRangeWords,
   reasonWords,
   stepDoneWords,
 } from '../../topics/pd/operator-words.ts';
 import { ruleGroupWords } from '../../topics/pd/rule-group-words.ts';
 import { stepDownReason } from '../../topics/pd/pd-group-words.ts';
 import { verdictWords } from '../../topics/rules/rule-words.ts';
-import type { Actor } from '../../topics/wording/voice.ts';
+import type { Actor } from '../../topics/wording/perspective.ts';
 import { storeCounts } from '../../state/pd.ts';
 import type { World } from '../../state/world.ts';
-import { namingRegion, type LinesTable } from './table.ts';
+import { namingRegion, type LinesTable } from './lines-table.ts';
 
-export const pd = {
+export const pdLines = {
   'pd/member-changed': ({ role, term }, { world, node }) =>
     role === 'Candidate'
-      ? ofMember(
+      ? memberLine(
           node,
           rich('{member} asked PD’s other members for their votes in term {term}', {
             member: nameIn(world, node),
@@ -35,7 +35,7 @@ export const pd = {
         )
       : null,
   'pd/lease-awaited': ({ holder, wait }, { world, node }) =>
-    ofMember(
+    memberLine(
       node,
       rich('{member} won PD’s election, and waits {wait} for the lease of {holder} to end', {
         member: nameIn(world, node),
@@ -44,7 +44,7 @@ export const pd = {
       }),
     ),
   'pd/became-leader': ({ term }, { world, node }) =>
-    ofMember(
+    memberLine(
       node,
       rich('<strong>{member} became PD’s leader</strong> in term {term}', {
         member: nameIn(world, node),
@@ -52,7 +52,7 @@ export const pd = {
       }),
     ),
   'pd/stepped-down': ({ why }, { world, node }) =>
-    ofMember(
+    memberLine(
       node,
       rich('<strong>{member} stopped leading PD</strong>, because {reason}', {
         member: nameIn(world, node),
@@ -60,7 +60,7 @@ export const pd = {
       }),
     ),
   'pd/campaign-yielded': ({ to }, { world, node }) =>
-    ofMember(
+    memberLine(
       node,
       rich('{member} keeps losing PD’s leadership, so it asked {heir} to take over', {
         member: nameIn(world, node),
@@ -83,7 +83,7 @@ export const pd = {
       : line([store.node], storeParts(world, store)),
   'pd/region-learned': ({ region: { id: region }, leader, term }) => {
     const node = storeNode(leader.storeId);
-    return ofRegion(
+    return regionLine(
       region,
       [node],
       rich('PD learned that {store} leads Region {region} in term {term}', {
@@ -100,10 +100,10 @@ export const pd = {
       region,
       reason: verdictWords(verdict),
     });
-    return { ...ofRegion(region, [node], parts), glyph: 'refused' };
+    return { ...regionLine(region, [node], parts), glyph: 'refused' };
   },
   'pd/split-ids-given': ({ regionId: region, ids }) =>
-    ofRegion(
+    regionLine(
       region,
       [],
       rich(
@@ -132,13 +132,13 @@ export const pd = {
   'pd/config-changed': (config, { world }) => line([], configParts(world, config)),
 
   'pd/operator-created': ({ operator: plan }) => ({
-    ...ofRegion(plan.regionId, nodesOf(plan.steps), planParts(plan, 'you')),
+    ...regionLine(plan.regionId, nodesOf(plan.steps), planParts(plan, 'you')),
     act: { type: 'operator', plan },
   }),
   'pd/operator-step-finished': ({ operator, step, regionId: region }, { world }) => {
     const done = world.pd.operators[operator]?.plan.steps[step];
     if (done === undefined) return null;
-    return ofRegion(region, nodesOf([done]), [
+    return regionLine(region, nodesOf([done]), [
       { text: stepDoneWords(region, done), tone: 'plain' },
     ]);
   },
@@ -146,34 +146,37 @@ export const pd = {
     const ending = ENDINGS[status](region);
     const parts =
       why === null ? ending : rich('{ending}: {reason}', { ending, reason: journalWords(why) });
-    return ofRegion(region, [], parts);
+    return regionLine(region, [], parts);
   },
 } satisfies LinesTable<'pd'>;
 
-export const planParts = ({ regionId, steps, reason }: OperatorPlan, actor: Actor): Part[] =>
+export const planParts = ({ regionId, steps, reason }: OperatorPlan, actor: Actor): TextPart[] =>
   rich('<strong>PD will {operation}</strong>, because {reason}', {
     operation: planWords(regionId, steps),
     reason: reasonWords(reason, actor),
   });
 
-const line = (nodes: readonly NodeId[], parts: readonly Part[]): EventLine => ({
+const line = (nodes: readonly NodeId[], parts: readonly TextPart[]): EventLine => ({
   glyph: 'pd',
   family: 'pd',
   nodes: [PD_NODE, ...nodes],
   parts,
 });
 
-const ofRegion = (region: RegionId, nodes: readonly NodeId[], parts: readonly Part[]): EventLine =>
-  namingRegion({ ...line(nodes, parts), region });
+const regionLine = (
+  region: RegionId,
+  nodes: readonly NodeId[],
+  parts: readonly TextPart[],
+): EventLine => namingRegion({ ...line(nodes, parts), region });
 
-const ofMember = (member: NodeId, parts: readonly Part[]): EventLine => ({
+const memberLine = (member: NodeId, parts: readonly TextPart[]): EventLine => ({
   ...line([], parts),
   nodes: [member],
 });
 
 type ChangedStore = EventOfType<'pd/store-changed'>['store'];
 
-function storeParts({ pd: known }: World, { id, node, state }: ChangedStore): Part[] {
+function storeParts({ pd: known }: World, { id, node, state }: ChangedStore): TextPart[] {
   const store = nodeName(node);
   const before = known.stores[id]?.state;
   switch (state) {
@@ -202,7 +205,7 @@ function storeParts({ pd: known }: World, { id, node, state }: ChangedStore): Pa
 type Config = EventOfType<'pd/config-changed'>;
 
 /** The event contains the whole configuration, but the line describes only the part that changed. */
-function configParts({ pd: known }: World, config: Config): Part[] {
+function configParts({ pd: known }: World, config: Config): TextPart[] {
   const { maxReplicas, locationLabels, isolationLevel, rules, limits, pinned = [] } = config;
   if (rules.length < known.rules.length)
     return rich('PD dropped the placement rules of {groups}', {
@@ -213,7 +216,7 @@ function configParts({ pd: known }: World, config: Config): Part[] {
     return rich('PD will place replicas by {group}: {rules}, for {keys}', {
       group: changed.id,
       rules: ruleGroupWords(changed),
-      keys: rangeWords(changed),
+      keys: encodedRangeWords(changed),
     });
   if (!equalPlain(pinned, known.pinned))
     return pinned.length === 0
@@ -247,7 +250,7 @@ const ENDINGS = {
   REPLACED: (region) => rich('PD replaced its operator on Region {region}', { region }),
   EXPIRED: (region) => rich('PD never started its operator on Region {region}', { region }),
   TIMEOUT: (region) => rich('PD timed out on its operator on Region {region}', { region }),
-} satisfies Record<string, (region: RegionId) => Part[]>;
+} satisfies Record<string, (region: RegionId) => TextPart[]>;
 
 /** The stores that the steps involve. */
 function nodesOf(steps: readonly OperatorStep[]): NodeId[] {

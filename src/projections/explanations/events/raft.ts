@@ -1,18 +1,24 @@
 // Builds the event list's lines for Raft elections and log replication.
 
-import { rich, t, type Part } from '../../../language/translate.ts';
+import { rich, t, type TextPart } from '../../../language/translate.ts';
 import type { EventOfType } from '../../../sim/record.ts';
 import { type PeerId } from '../../../tikv/ids.ts';
 import { peerName } from '../../topics/cluster/region.ts';
 import { votersFor } from '../../topics/raft/vote.ts';
 import { duration, entriesWord, nodeNames } from '../../state/format.ts';
 import { verdictWords } from '../../topics/rules/rule-words.ts';
-import { elects, replicates, serves, type LinesTable, type Site } from './table.ts';
+import {
+  electionLine,
+  replicationLine,
+  clientLine,
+  type LinesTable,
+  type EventContext,
+} from './lines-table.ts';
 
-export const raft = {
-  'raft/became-pre-candidate': (_, site) => elects(site, 'timer', preVoteParts(site)),
+export const raftLines = {
+  'raft/became-pre-candidate': (_, site) => electionLine(site, 'timer', preVoteParts(site)),
   'raft/became-candidate': ({ term }, site) =>
-    elects(
+    electionLine(
       site,
       'candidate',
       rich('{store} became a candidate for term {term}', { store: site.name, term }),
@@ -28,11 +34,11 @@ export const raft = {
             term,
             voters: nodeNames(voters),
           });
-    return elects(site, 'leader', parts);
+    return electionLine(site, 'leader', parts);
   },
   'raft/became-follower': (event, site) => {
     const parts = followerParts(event, site);
-    return parts && elects(site, 'follower', parts);
+    return parts && electionLine(site, 'follower', parts);
   },
   'raft/voted': ({ candidate: id, term, pre, granted, verdicts }, site) => {
     const { name: store } = site;
@@ -41,21 +47,21 @@ export const raft = {
       const parts = pre
         ? rich('{store} granted {candidate} a pre-vote', { store, candidate })
         : rich('{store} voted for {candidate} in term {term}', { store, candidate, term });
-      return elects(site, 'vote-yes', parts);
+      return electionLine(site, 'vote-yes', parts);
     }
     const refusal = pre
       ? rich('{store} refused {candidate} a pre-vote', { store, candidate })
       : rich('{store} refused to vote for {candidate} in term {term}', { store, candidate, term });
     const against = verdicts.find(({ holds }) => !holds);
-    if (against === undefined) return elects(site, 'vote-no', refusal);
-    return elects(
+    if (against === undefined) return electionLine(site, 'vote-no', refusal);
+    return electionLine(
       site,
       'vote-no',
       rich('{refusal}: {reason}', { refusal, reason: verdictWords(against) }),
     );
   },
   'raft/vote-ignored': ({ candidate, verdict }, site) =>
-    elects(
+    electionLine(
       site,
       'vote-no',
       rich("{store} ignored {candidate}'s vote request: {reason}", {
@@ -71,10 +77,10 @@ export const raft = {
     const parts = pre
       ? rich('{store} got a refusal from {voter}<muted> (pre-vote)</muted>', { store, voter })
       : rich('{store} got a refusal from {voter}', { store, voter });
-    return elects(site, 'vote-no', parts);
+    return electionLine(site, 'vote-no', parts);
   },
   'raft/campaign-refused': ({ verdict }, site) =>
-    elects(
+    electionLine(
       site,
       'refused',
       rich('{store} cannot start an election: {reason}', {
@@ -91,7 +97,7 @@ export const raft = {
           { store, sender, term },
         )
       : rich('{store} ignored {sender}, which is still in term {term}', { store, sender, term });
-    return elects(site, 'refused', parts);
+    return electionLine(site, 'refused', parts);
   },
 
   'raft/appended': ({ from, entries }, site) => {
@@ -102,18 +108,18 @@ export const raft = {
       store: site.name,
       entries: entriesWord(from, index),
     });
-    return replicates(site, 'append', parts, index);
+    return replicationLine(site, 'append', parts, index);
   },
   'raft/truncated': ({ from }, site) => {
     const entries = entriesWord(from, Math.max(site.replica?.log.lastIndex ?? from, from));
-    return replicates(
+    return replicationLine(
       site,
       'conflict',
       rich('{store} deleted {entries}: the leader has others there', { store: site.name, entries }),
     );
   },
   'raft/append-rejected': ({ verdict }, site) =>
-    replicates(
+    replicationLine(
       site,
       'conflict',
       rich('{store} rejected an append: {reason}', {
@@ -125,10 +131,10 @@ export const raft = {
     if (by !== 'quorum') return null;
     const entries = entriesWord((site.replica?.commit ?? index - 1) + 1, index);
     const parts = rich('{store} committed {entries}', { store: site.name, entries });
-    return replicates(site, 'commit', parts, index);
+    return replicationLine(site, 'commit', parts, index);
   },
   'raft/commit-held': ({ index, verdict }, site) =>
-    replicates(
+    replicationLine(
       site,
       'conflict',
       rich('{store} cannot commit entry {index} yet: {reason}', {
@@ -138,7 +144,7 @@ export const raft = {
       }),
     ),
   'raft/proposal-dropped': ({ reason }, site) =>
-    serves(
+    clientLine(
       site,
       'refused',
       rich('{store} rejected the proposal: {reason}', {
@@ -147,7 +153,7 @@ export const raft = {
       }),
     ),
   'raft/read-index-dropped': ({ reason }, site) =>
-    serves(
+    clientLine(
       site,
       'refused',
       rich('{store} rejected the read: {reason}', {
@@ -174,11 +180,11 @@ const READ_DROPPED = {
   'role-changed': () => t('its role has changed'),
 };
 
-const peer = ({ world, replica }: Site, id: PeerId): string =>
+const peer = ({ world, replica }: EventContext, id: PeerId): string =>
   peerName(world, replica?.region ?? 1, id);
 
 /** Mentions the silence only if the timer just ran out, and not if the store was told to campaign. */
-function preVoteParts({ name: store, replica, at }: Site): Part[] {
+function preVoteParts({ name: store, replica, at }: EventContext): TextPart[] {
   if (replica?.timer?.setAt !== at || replica.timer.before >= at)
     return rich('{store} started a pre-vote', { store });
   const silence = duration(at - replica.timer.before);
@@ -187,8 +193,8 @@ function preVoteParts({ name: store, replica, at }: Site): Part[] {
 
 function followerParts(
   { term, leader }: EventOfType<'raft/became-follower'>,
-  site: Site,
-): Part[] | null {
+  site: EventContext,
+): TextPart[] | null {
   const { name: store, replica } = site;
   if (replica === undefined) return null;
   const isNewer = term > replica.term;

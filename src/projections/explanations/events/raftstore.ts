@@ -1,6 +1,6 @@
 // Builds the event list's lines for raftstore: proposals, reads, membership changes, splits, merges and hibernation.
 
-import { rich, t, type Part } from '../../../language/translate.ts';
+import { rich, t, type TextPart } from '../../../language/translate.ts';
 import { storeNode, type RegionId } from '../../../tikv/ids.ts';
 import { journalWords } from '../../topics/journal/journal-sentences.ts';
 import { listed, nodeName, series } from '../../state/format.ts';
@@ -8,20 +8,20 @@ import type { EventLine } from '../../topics/wording/event-line.ts';
 import type { Glyph } from '../../topics/wording/line.ts';
 import { regionErrorWords } from '../../topics/clients/region-error-words.ts';
 import {
-  elects,
+  electionLine,
   lineOf,
   namingRegion,
-  replicates,
-  serves,
+  replicationLine,
+  clientLine,
   type LinesTable,
-  type Site,
-} from './table.ts';
-import { readWay, stateIn, type ReadWay } from '../../topics/cluster/replica-state.ts';
+  type EventContext,
+} from './lines-table.ts';
+import { readMethodOf, stateIn, type ReadMethod } from '../../topics/cluster/replica-state.ts';
 
-const ofRegion = (site: Site, glyph: Glyph, parts: readonly Part[]): EventLine =>
-  namingRegion(replicates(site, glyph, parts));
+const regionLine = (site: EventContext, glyph: Glyph, parts: readonly TextPart[]): EventLine =>
+  namingRegion(replicationLine(site, glyph, parts));
 
-export const raftstore = {
+export const raftstoreLines = {
   'raftstore/peer-started': ({ term, lastIndex }, site) => {
     if ((site.world.nodes[site.node]?.incarnation ?? 1) < 2) return null;
     const parts = rich(
@@ -45,15 +45,15 @@ export const raftstore = {
       store: site.name,
       region,
     });
-    return namingRegion(elects(site, 'timer', parts));
+    return namingRegion(electionLine(site, 'timer', parts));
   },
   'raftstore/woken': ({ region, why }, site) => {
     const parts = rich('{store} woke Region {region}: {reason}', {
       store: site.name,
       region,
-      reason: WAKES[why](),
+      reason: WAKE_REASONS[why](),
     });
-    return namingRegion(elects(site, 'timer', parts));
+    return namingRegion(electionLine(site, 'timer', parts));
   },
 
   'raftstore/proposed': ({ client, index }, site) => {
@@ -62,14 +62,14 @@ export const raftstore = {
       client: nodeName(client),
       index,
     });
-    return replicates(site, 'append', parts, index);
+    return replicationLine(site, 'append', parts, index);
   },
   'raftstore/read-served': ({ client, path, readIndex, region }, site) => {
-    const way = readWay(path, stateIn(site.world, { store: site.node, region }));
-    return serves(site, 'read', READS[way](site.name, nodeName(client), readIndex));
+    const way = readMethodOf(path, stateIn(site.world, { store: site.node, region }));
+    return clientLine(site, 'read', READS[way](site.name, nodeName(client), readIndex));
   },
   'raftstore/request-refused': ({ client, error, region }, site) =>
-    serves(
+    clientLine(
       site,
       'refused',
       rich("{store} rejected {client}'s request: {reason}", {
@@ -80,13 +80,13 @@ export const raftstore = {
     ),
 
   'raftstore/log-compacted': ({ index }, site) =>
-    replicates(
+    replicationLine(
       site,
       'append',
       rich('{store} compacted its log up to entry {index}', { store: site.name, index }),
     ),
   'raftstore/slow-leader-resigning': (_, site) =>
-    replicates(
+    replicationLine(
       site,
       'append',
       rich('{store} began to hand over its leadership, because PD has found it slow', {
@@ -98,26 +98,26 @@ export const raftstore = {
     const members = series(
       to.peers.map(({ storeId, role }) => ROLES[role](nodeName(storeNode(storeId)))),
     );
-    return replicates(
+    return replicationLine(
       site,
       'commit',
       rich('{store} applied the new members: {members}', { store: site.name, members }),
     );
   },
   'raftstore/peer-created': ({ region }, site) =>
-    ofRegion(
+    regionLine(
       site,
       'start',
       rich('{store} created an empty replica of Region {region}', { store: site.name, region }),
     ),
   'raftstore/peer-destroyed': ({ region, reason }, site) =>
-    ofRegion(
+    regionLine(
       site,
       'refused',
       rich('{store} deleted its replica of Region {region}: {reason}', {
         store: site.name,
         region,
-        reason: DESTROYED[reason](),
+        reason: DESTROY_REASONS[reason](),
       }),
     ),
   'raftstore/leader-missing': ({ region, state, asked }, site) => {
@@ -134,14 +134,14 @@ export const raftstore = {
             '{store} has not heard from a leader of Region {region} for a long time, so it asked {others} whether it is still a member',
             { store, region, others: listed(others) },
           );
-    return ofRegion(site, 'overdue', parts);
+    return regionLine(site, 'overdue', parts);
   },
 
   'raftstore/split-asked': ({ region, why }, site) =>
-    ofRegion(site, 'append', SPLITS[why](site.name, region)),
+    regionLine(site, 'append', SPLITS[why](site.name, region)),
   'raftstore/region-split': ({ region, regions }, site) => {
     const parts = listed(regions.map(({ id }) => String(id)));
-    return ofRegion(
+    return regionLine(
       site,
       'commit',
       rich('{store} split Region {region} into Regions {parts}', {
@@ -152,7 +152,7 @@ export const raftstore = {
     );
   },
   'raftstore/merge-prepared': ({ region, target }, site) =>
-    ofRegion(
+    regionLine(
       site,
       'commit',
       rich('{store} froze Region {region} to merge it into Region {target}', {
@@ -173,10 +173,10 @@ export const raftstore = {
             '{store} took {missing, plural, one {# missing entry} other {# missing entries}} of Region {region} from the log of Region {target}',
             { store, missing, region, target },
           );
-    return ofRegion(site, 'append', parts);
+    return regionLine(site, 'append', parts);
   },
   'raftstore/region-merged': ({ region, source }, site) =>
-    ofRegion(
+    regionLine(
       site,
       'commit',
       rich('{store} merged Region {source} into Region {region}', {
@@ -186,7 +186,7 @@ export const raftstore = {
       }),
     ),
   'raftstore/merge-doubted': ({ region, target }, site) =>
-    ofRegion(
+    regionLine(
       site,
       'refused',
       rich('{store} asked to roll back the merge of Region {region}: Region {target} has changed', {
@@ -196,7 +196,7 @@ export const raftstore = {
       }),
     ),
   'raftstore/merge-rolled-back': ({ region }, site) =>
-    ofRegion(
+    regionLine(
       site,
       'commit',
       rich('{store} rolled back the merge: Region {region} is serving again', {
@@ -206,7 +206,7 @@ export const raftstore = {
     ),
 } satisfies LinesTable<'raftstore'>;
 
-const WAKES = {
+const WAKE_REASONS = {
   message: () => t('a message arrived for it'),
   request: () => t('a client needs it'),
   doubt: () => t('it has not heard from its leader'),
@@ -226,7 +226,7 @@ const READS = {
     rich('{store} read for {client} as of entry {index}, as a learner', { store, client, index }),
   follower: (store, client, index) =>
     rich('{store} read for {client} as of entry {index}, as a follower', { store, client, index }),
-} satisfies Record<ReadWay, (store: string, client: string, index: number) => Part[]>;
+} satisfies Record<ReadMethod, (store: string, client: string, index: number) => TextPart[]>;
 
 const SPLITS = {
   size: (store, region) =>
@@ -245,7 +245,7 @@ const SPLITS = {
     rich('{store} asked PD for ids to split Region {region} in the middle', { store, region }),
   command: (store, region) =>
     rich('{store} asked PD for ids to split Region {region}', { store, region }),
-} satisfies Record<string, (store: string, region: RegionId) => Part[]>;
+} satisfies Record<string, (store: string, region: RegionId) => TextPart[]>;
 
 const ROLES = {
   Voter: (store: string) => store,
@@ -254,7 +254,7 @@ const ROLES = {
   DemotingVoter: (store: string) => t('{store} (leaving)', { store }),
 };
 
-const DESTROYED = {
+const DESTROY_REASONS = {
   removed: () => t('it is no longer a member'),
   replaced: () => t('a newer replica takes its place'),
   outdated: () => t('unsafe recovery found a newer Region with its keys'),

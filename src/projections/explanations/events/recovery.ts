@@ -3,9 +3,15 @@
 import { rich, t } from '../../../language/translate.ts';
 import { storeNode } from '../../../tikv/ids.ts';
 import { nodeNames } from '../../state/format.ts';
-import { rangeWords } from '../../topics/pd/operator-words.ts';
+import { encodedRangeWords } from '../../topics/pd/operator-words.ts';
 import { stageWords } from '../../topics/recovery/recovery-words.ts';
-import { elects, lineOf, namingRegion, replicates, type LinesTable } from './table.ts';
+import {
+  electionLine,
+  lineOf,
+  namingRegion,
+  replicationLine,
+  type LinesTable,
+} from './lines-table.ts';
 
 const ENDS = {
   done: (store: string) =>
@@ -20,7 +26,7 @@ const ENDS = {
     rich('{store} gave up its forced leadership, because PD sent no further plan', { store }),
 };
 
-export const recovery = {
+export const recoveryLines = {
   'pd/recovery-stage': (event, { node }) => ({
     glyph: event.stage === 'Failed' ? 'refused' : 'pd',
     family: 'pd',
@@ -37,12 +43,12 @@ export const recovery = {
         index: applied + tail.length,
       },
     );
-    return namingRegion(elects(site, 'leader', parts));
+    return namingRegion(electionLine(site, 'leader', parts));
   },
-  'raftstore/force-ended': ({ why }, site) => elects(site, 'follower', ENDS[why](site.name)),
+  'raftstore/force-ended': ({ why }, site) => electionLine(site, 'follower', ENDS[why](site.name)),
   'raftstore/region-recreated': ({ region, described }, site) => {
     const keys =
-      described.startKey + described.endKey === '' ? t('all keys') : rangeWords(described);
+      described.startKey + described.endKey === '' ? t('all keys') : encodedRangeWords(described);
     const parts = rich('{store} created the empty Region {region} for {keys}', {
       store: site.name,
       region,
@@ -53,7 +59,7 @@ export const recovery = {
   'raftstore/region-salvaged': ({ region, described, from }, site) => {
     const parts = rich(
       '{store} created Region {region} for {keys}, with the data of its outdated replica of Region {outdated}',
-      { store: site.name, region, keys: rangeWords(described), outdated: from.id },
+      { store: site.name, region, keys: encodedRangeWords(described), outdated: from.id },
     );
     return namingRegion(lineOf(site, 'pd', 'pd', parts));
   },
@@ -72,7 +78,7 @@ export const recovery = {
         '{store} has the same members and data of Region {region} as the leader, as of entry {index}',
         { store, region, index },
       );
-      return namingRegion(replicates(site, 'commit', parts));
+      return namingRegion(replicationLine(site, 'commit', parts));
     }
     const parts = rich(
       '<strong>{store} differs from the leader of Region {region}</strong> in its members or data, as of entry {index}',

@@ -3,17 +3,17 @@
 import { rich } from '../../../language/translate.ts';
 import { journalWords } from '../../topics/journal/journal-sentences.ts';
 import { verdictWords } from '../../topics/rules/rule-words.ts';
-import { replicates, type LinesTable } from './table.ts';
+import { replicationLine, type LinesTable } from './lines-table.ts';
 
-export const snapshots = {
+export const snapshotLines = {
   'raftstore/snapshot-generated': ({ index }, site) =>
-    replicates(
+    replicationLine(
       site,
       'append',
       rich('{store} generated a snapshot up to entry {index}', { store: site.name, index }),
     ),
   'raftstore/snapshot-sending': ({ chunks }, site) =>
-    replicates(
+    replicationLine(
       site,
       'append',
       rich(
@@ -29,7 +29,7 @@ export const snapshots = {
       chunk === 0
         ? rich('{store} started to receive a snapshot up to entry {index}', { store, index })
         : rich('{store} received the whole snapshot', { store });
-    return replicates(site, 'append', parts);
+    return replicationLine(site, 'append', parts);
   },
   'raftstore/snapshot-broken': ({ side, why }, site) => {
     const { name: store } = site;
@@ -38,10 +38,10 @@ export const snapshots = {
       side === 'sender'
         ? rich('{store} could not send its snapshot: {reason}', { store, reason })
         : rich('{store} discarded an incomplete snapshot: {reason}', { store, reason });
-    return replicates(site, 'refused', parts);
+    return replicationLine(site, 'refused', parts);
   },
   'raftstore/snapshot-refused': ({ index, verdict }, site) =>
-    replicates(
+    replicationLine(
       site,
       'refused',
       rich('{store} rejected the snapshot up to entry {index}: {reason}', {
@@ -51,9 +51,9 @@ export const snapshots = {
       }),
     ),
   'raftstore/snapshot-installing': ({ stage }, site) =>
-    replicates(site, 'append', STAGES[stage](site.name)),
+    replicationLine(site, 'append', STAGES[stage](site.name)),
   'raftstore/snapshot-installed': ({ index }, site) =>
-    replicates(
+    replicationLine(
       site,
       'commit',
       rich('{store} installed the snapshot up to entry {index}', { store: site.name, index }),

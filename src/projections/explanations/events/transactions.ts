@@ -1,7 +1,7 @@
 // Builds the event list's lines for transactions and their locks. A store's lines come from the leader: rejections appear
 // immediately, and everything else once it is applied.
 
-import { rich, t, type Part } from '../../../language/translate.ts';
+import { rich, t, type TextPart } from '../../../language/translate.ts';
 import type { EventOfType } from '../../../sim/record.ts';
 import type { PlainTs } from '../../../tikv/mvcc/timestamp.ts';
 import { keyRangeWords } from '../../topics/clients/request-words.ts';
@@ -12,12 +12,12 @@ import type { World } from '../../state/world.ts';
 import type { EventLine } from '../../topics/wording/event-line.ts';
 import { shown } from '../../state/format.ts';
 import { keysWord, tsWord, txnName } from '../../topics/transactions/txn-words.ts';
-import { ofOperation, serves, type LinesTable, type Site } from './table.ts';
+import { operationLine, clientLine, type LinesTable, type EventContext } from './lines-table.ts';
 import { txnErrorWords } from '../../topics/transactions/progress-words.ts';
 
-export const transactions = {
+export const transactionLines = {
   'client/txn-begun': ({ op, name: txn, startTs }, site) =>
-    ofOperation(
+    operationLine(
       site,
       op,
       'answer',
@@ -28,7 +28,7 @@ export const transactions = {
       }),
     ),
   'client/read-ts-chosen': ({ op, startTs, readTs }, site) => {
-    return ofOperation(
+    return operationLine(
       site,
       op,
       'client',
@@ -39,7 +39,7 @@ export const transactions = {
     );
   },
   'client/commit-held': ({ op, step }, site) => {
-    return ofOperation(
+    return operationLine(
       site,
       op,
       'client',
@@ -48,7 +48,7 @@ export const transactions = {
   },
   'client/commit-continued': ({ op, startTs }, site) => {
     const txn = txnName(site.world, startTs);
-    return ofOperation(site, op, 'client', rich('{txn} continued its commit', { txn }));
+    return operationLine(site, op, 'client', rich('{txn} continued its commit', { txn }));
   },
   'client/txn-prewriting': (event, site) => {
     const txn = txnName(site.world, event.startTs);
@@ -61,14 +61,14 @@ export const transactions = {
             keys,
             primary: shown(event.primary),
           });
-    return ofOperation(site, event.op, 'client', parts);
+    return operationLine(site, event.op, 'client', parts);
   },
   'raftstore/range-destroyed': ({ from, to }, site) => {
     const parts = rich('{store} destroyed its own copy of {keys}, without Raft', {
       store: site.name,
       keys: keyRangeWords({ from, to, space: 'txn' }),
     });
-    return serves(site, 'commit', parts);
+    return clientLine(site, 'commit', parts);
   },
   'client/txn-fell-back': ({ op, startTs, to, why }, site) => {
     const txn = txnName(site.world, startTs);
@@ -78,10 +78,10 @@ export const transactions = {
       to === 'async'
         ? rich('{txn} will commit with an async commit: {reason}', { txn, reason })
         : rich('{txn} will commit in two phases: {reason}', { txn, reason });
-    return ofOperation(site, op, 'client', parts);
+    return operationLine(site, op, 'client', parts);
   },
   'client/txn-locking': ({ op, startTs, keys }, site) =>
-    ofOperation(
+    operationLine(
       site,
       op,
       'client',
@@ -91,7 +91,7 @@ export const transactions = {
       }),
     ),
   'client/txn-committing': ({ op, startTs, commitTs, primary }, site) =>
-    ofOperation(
+    operationLine(
       site,
       op,
       'commit',
@@ -105,13 +105,13 @@ export const transactions = {
     const txn = txnName(site.world, startTs);
     const keys = keysWord(all);
     return commitTs === null
-      ? ofOperation(
+      ? operationLine(
           site,
           op,
           'client',
           rich('{txn} started to remove its locks: {keys}', { txn, keys }),
         )
-      : ofOperation(
+      : operationLine(
           site,
           op,
           'commit',
@@ -121,7 +121,7 @@ export const transactions = {
   'client/txn-ended': ({ op, name: txn, status, commitTs }, site) => {
     if (status !== 'committed' || commitTs === null) return null;
     const ts = tsWord(site.world, commitTs);
-    return ofOperation(
+    return operationLine(
       site,
       op,
       'answer',
@@ -140,10 +140,10 @@ export const transactions = {
           primary: shown(event.primary),
         })
       : rich('{finder} found {key} locked by {holder}', { finder, key, holder });
-    return ofOperation(site, event.op, 'refused', parts);
+    return operationLine(site, event.op, 'refused', parts);
   },
   'client/lock-settled': (event, site) =>
-    ofOperation(site, event.op, 'client', settledParts(site, event)),
+    operationLine(site, event.op, 'client', settledParts(site, event)),
 
   'txn/prewritten': (event, site) => {
     const { name: store } = site;
@@ -157,10 +157,10 @@ export const transactions = {
             keys,
             txn,
           });
-    return serves(site, 'commit', parts);
+    return clientLine(site, 'commit', parts);
   },
   'txn/committed': ({ startTs, keys, commitTs }, site) =>
-    serves(
+    clientLine(
       site,
       'commit',
       rich('{store} committed {keys} of {txn} at timestamp {ts}', {
@@ -171,7 +171,7 @@ export const transactions = {
       }),
     ),
   'txn/rolled-back': ({ startTs, keys }, site) =>
-    serves(
+    clientLine(
       site,
       'conflict',
       rich('{store} rolled back {keys} of {txn}', {
@@ -195,7 +195,7 @@ export const transactions = {
       primary: shown(primary),
       reason,
     });
-    return serves(site, 'conflict', parts);
+    return clientLine(site, 'conflict', parts);
   },
   'txn/locks-resolved': (event, site) => {
     if (event.keys.length === 0) return null;
@@ -206,10 +206,10 @@ export const transactions = {
     const parts = commits
       ? rich('{store} committed {keys}: {reason}', { store, keys, reason })
       : rich('{store} rolled back {keys}: {reason}', { store, keys, reason });
-    return serves(site, 'commit', parts);
+    return clientLine(site, 'commit', parts);
   },
   'txn/secondaries-checked': ({ startTs, keys, status }, site) =>
-    serves(
+    clientLine(
       site,
       'client',
       rich(
@@ -218,7 +218,7 @@ export const transactions = {
       ),
     ),
   'txn/lock-wait-started': ({ startTs, key, lockTs }, site) =>
-    serves(
+    clientLine(
       site,
       'refused',
       rich('{store} keeps {txn} waiting: {holder} holds the lock on {key}', {
@@ -229,7 +229,7 @@ export const transactions = {
       }),
     ),
   'txn/deadlock-found': ({ startTs, lockTs, key }, site) =>
-    serves(
+    clientLine(
       site,
       'conflict',
       rich(
@@ -243,7 +243,7 @@ export const transactions = {
       ),
     ),
   'mvcc/read-blocked': ({ readTs, lockTs, key }, site) =>
-    serves(
+    clientLine(
       site,
       'refused',
       rich('{store} blocked a read at timestamp {ts}: {key} is locked by {holder}', {
@@ -274,11 +274,11 @@ type Rejected =
   EventOfType<`txn/${'prewrite' | 'commit' | 'rollback' | 'resolve' | 'status-check'}-rejected`>;
 
 function rejected(requestOf: (txn: string) => string) {
-  return ({ startTs, errors }: Rejected, site: Site): EventLine => {
+  return ({ startTs, errors }: Rejected, site: EventContext): EventLine => {
     const [first = '', ...more] = errors.map((error) => txnErrorWords(site.world, error));
     const reasons = more.reduce((before, next) => t('{before}; {next}', { before, next }), first);
     const request = requestOf(txnName(site.world, startTs));
-    return serves(
+    return clientLine(
       site,
       'refused',
       rich('{store} rejected {request}: {reasons}', { store: site.name, request, reasons }),
@@ -287,10 +287,10 @@ function rejected(requestOf: (txn: string) => string) {
 }
 
 /** A read of the latest value and garbage collection have no transaction, so the line names the client. */
-const finderName = ({ world, name }: Site, startTs: number): string =>
+const finderName = ({ world, name }: EventContext, startTs: number): string =>
   startTs === 0 ? name : txnName(world, startTs);
 
-function settledParts(site: Site, event: EventOfType<'client/lock-settled'>): Part[] {
+function settledParts(site: EventContext, event: EventOfType<'client/lock-settled'>): TextPart[] {
   const { world } = site;
   const finder = finderName(site, event.startTs);
   const holder = txnName(world, event.lockTs);

@@ -7,28 +7,28 @@ import { transferInFocus } from '../../topics/bank/account-words.ts';
 import { bankOf } from '../../topics/bank/bank.ts';
 import { capital, counted } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
-import type { Kind, Words } from './told.ts';
+import type { NarrationKind, Wording } from './narration.ts';
 import { txnStory } from './transactions.ts';
-import { stopped } from './troubles.ts';
+import { narrateStopped } from './cluster-problems.ts';
 import { isStaleRead } from '../../topics/transactions/staleness.ts';
 import { advice } from '../../topics/wording/advice.ts';
 
 /** A challenge issues many side commands, so this follows the transaction on these keys, not the last command. */
-export function narrateKeys(world: World, at: Micros, keys: readonly Bytes[]): Words | null {
+export function narrateKeys(world: World, at: Micros, keys: readonly Bytes[]): Wording | null {
   const bank = bankOf(world, at, keys);
   const focus = transferInFocus(bank);
   if (focus === null) return null;
   const waiter =
     focus.phase === 'abandoned' ? undefined : bank.transfers.find(({ waits }) => waits !== null);
-  return stopped(world) ?? txnStory(world, at, waiter ?? focus).told;
+  return narrateStopped(world) ?? txnStory(world, at, waiter ?? focus).narration;
 }
 
 /** A prompt to move money. Until the first transfer, it replaces a headline of this `kind` that only reports opening accounts. */
-export function invitation(
+export function transferPrompt(
   world: World,
   at: Micros,
   keys: readonly Bytes[],
-  kind: Kind,
+  kind: NarrationKind,
 ): string | null {
   const last = world.deeds.list.at(-1)?.command;
   const isOpened =

@@ -9,16 +9,16 @@ import { SECOND } from '../../../tikv/ids.ts';
 import { lateRate, type Bottleneck, type LoadVerdict } from '../../state/bottleneck.ts';
 import { capital, counted, duration, nodeNames } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
-import { troubleSentence } from '../../topics/status/outage-words.ts';
+import { missingVoterSentence } from '../../topics/status/outage-words.ts';
 import { lastChange } from '../../topics/traffic/bottleneck.ts';
 import { trafficLoad } from '../../topics/traffic/loads.ts';
 import { nextLimits } from '../../topics/traffic/next-limits.ts';
-import { about, kindOf, limitWords } from './limit-words.ts';
+import { roundRate, requestKindOf, limitWords } from './limit-words.ts';
 import { otherFaultsSentence } from './slow-part-words.ts';
-import { claiming, telling, type Claim, type Told, type Words } from './told.ts';
-import { missingStores, outClaims } from './troubles.ts';
+import { withClaims, narrating, type Claim, type Narration, type Wording } from './narration.ts';
+import { missingStores, outClaims } from './cluster-problems.ts';
 
-export function sendingWords(load: Load): Words {
+export function sendingWords(load: Load): Wording {
   const reasons = {
     all: t('They pick their keys at random. Can the cluster keep up?'),
     growing: t('Each new key is larger than the last, like a timestamp or an order number.'),
@@ -27,24 +27,24 @@ export function sendingWords(load: Load): Words {
   return {
     what: t(
       'Clients want {rate, plural, one {one request} other {# {kind, select, write {writes} read {reads} other {requests}}}} a second.',
-      { rate: load.rate, kind: kindOf(load) },
+      { rate: load.rate, kind: requestKindOf(load) },
     ),
     then: reasons[trafficOptions(load).keys],
   };
 }
 
 /** Describes what limits the traffic. Returns null if it is stopped, still being measured, or just past an outage. */
-export function diagnosis(world: World, verdict: LoadVerdict, load: Load): Told | null {
-  const { held, before } = verdict;
-  const { limit } = held;
+export function narrateDiagnosis(world: World, verdict: LoadVerdict, load: Load): Narration | null {
+  const { held: bottleneck, before } = verdict;
+  const { limit } = bottleneck;
   const missing = missingStores(world);
-  const claims: Claim[] = [{ type: 'traffic', ...held }, ...outClaims(world, missing)];
+  const claims: Claim[] = [{ type: 'traffic', ...bottleneck }, ...outClaims(world, missing)];
   if (before !== null) claims.push({ type: 'earlier', ...before });
-  if (limit.type === 'keeps-up') return claiming(keepingUp(world, verdict, load), claims);
+  if (limit.type === 'keeps-up') return withClaims(keepingUp(world, verdict, load), claims);
   const words = limitWords(world, verdict, load);
   if (words === null) return null;
-  if (limit.type === 'moving') return telling('traffic', 'wait', claims)(words.what, words.then);
-  return telling(
+  if (limit.type === 'moving') return narrating('traffic', 'wait', claims)(words.what, words.then);
+  return narrating(
     'traffic',
     'rest',
     claims,
@@ -55,12 +55,12 @@ export function diagnosis(world: World, verdict: LoadVerdict, load: Load): Told 
       ...(limit.type === 'outage'
         ? []
         : [
-            ...shortfallSentences(world, held),
+            ...shortfallSentences(world, bottleneck),
             gainSentence(verdict),
-            ...nextLimitSentences(world, held),
+            ...nextLimitSentences(world, bottleneck),
           ]),
-      otherFaultsSentence(world, held) ?? words.aside ?? null,
-      missing.length > 0 ? troubleSentence(world, missing) : null,
+      otherFaultsSentence(world, bottleneck) ?? words.aside ?? null,
+      missing.length > 0 ? missingVoterSentence(world, missing) : null,
     ]),
   );
 }
@@ -69,13 +69,13 @@ export function diagnosis(world: World, verdict: LoadVerdict, load: Load): Told 
 const CLEAR_GAIN = 1.15;
 
 /** A change can help although the cluster still falls behind. */
-const gainSentence = ({ held, before }: LoadVerdict): string | null =>
-  before !== null && held.done > before.done * CLEAR_GAIN + 1
-    ? t('Before, the cluster managed {before}.', { before: about(before.done) })
+const gainSentence = ({ held: bottleneck, before }: LoadVerdict): string | null =>
+  before !== null && bottleneck.done > before.done * CLEAR_GAIN + 1
+    ? t('Before, the cluster managed {before}.', { before: roundRate(before.done) })
     : null;
 
-function nextLimitSentences(world: World, held: Bottleneck): (string | null)[] {
-  const { processors, isLatchBusy, isQueueShort } = nextLimits(world, held);
+function nextLimitSentences(world: World, bottleneck: Bottleneck): (string | null)[] {
+  const { processors, isLatchBusy, isQueueShort } = nextLimits(world, bottleneck);
   return [
     isQueueShort ? t('The queues are also too short.') : null,
     isLatchBusy ? t('The key’s latch is busy too, because its writes take turns.') : null,
@@ -88,11 +88,20 @@ function nextLimitSentences(world: World, held: Bottleneck): (string | null)[] {
   ];
 }
 
-function shortfallSentences(world: World, held: Bottleneck): (string | null)[] {
-  const { limit, wanted, done, skipped, refused, expired, timedOut, failed } = held;
-  const late = lateRate(held);
+function shortfallSentences(world: World, bottleneck: Bottleneck): (string | null)[] {
+  const {
+    limit,
+    wanted: requested,
+    done,
+    skipped,
+    refused,
+    expired,
+    timedOut,
+    failed,
+  } = bottleneck;
+  const late = lateRate(bottleneck);
   return [
-    skipped > (wanted - done) / 2 ? t('Clients have to skip the rest.') : null,
+    skipped > (requested - done) / 2 ? t('Clients have to skip the rest.') : null,
     late > 0
       ? t(
           '{isMost, select, true {Most} other {Some}} requests time out: they get no answer within {timeout}.',
@@ -113,70 +122,73 @@ function shortfallSentences(world: World, held: Bottleneck): (string | null)[] {
 const ANY_LOAD: Load = { kind: 'traffic', rate: 0, duration: null, reads: 50 };
 
 /** Describes a diagnosis by itself, without comparing it with an earlier one. */
-export const diagnosisAlone = (world: World, held: Bottleneck): Told | null =>
-  diagnosis(
+export const narrateBottleneck = (world: World, bottleneck: Bottleneck): Narration | null =>
+  narrateDiagnosis(
     world,
-    { held, doubts: 0, outageAt: 0, before: null, last: null },
+    { held: bottleneck, doubts: 0, outageAt: 0, before: null, last: null },
     trafficLoad(world)?.load ?? ANY_LOAD,
   );
 
 /** The narrator reports a dip if any second's throughput falls below this fraction of the requested rate. */
 const DIP = 0.85;
 
-function keepingUp(world: World, { held, before }: LoadVerdict, load: Load): Told {
-  const tell = telling('traffic', 'rest');
-  const wanted = Math.round(held.wanted);
+function keepingUp(world: World, { held: bottleneck, before }: LoadVerdict, load: Load): Narration {
+  const narrateAs = narrating('traffic', 'rest');
+  const requested = Math.round(bottleneck.wanted);
   const missing = missingStores(world);
   if (missing.length > 0) {
     const from = lastChange(world);
     const since = world.traffic.seconds.filter(
-      ({ second }) => (second + 1) * SECOND > from && second * SECOND < held.at,
+      ({ second }) => (second + 1) * SECOND > from && second * SECOND < bottleneck.at,
     );
     const done = Math.min(...since.map((each) => each.done));
     const what = t('The cluster keeps up without {stores}.', { stores: nodeNames(missing) });
-    return before?.limit.type === 'keeps-up' && done < wanted * DIP
-      ? claiming(
-          tell(
+    return before?.limit.type === 'keeps-up' && done < requested * DIP
+      ? withClaims(
+          narrateAs(
             what,
             t(
               'It fell to {done} a second, and is back at about {wanted}. A majority of each Region’s replicas is enough.',
-              { done, wanted },
+              { done, wanted: requested },
             ),
           ),
-          [{ type: 'dip', from, to: held.at, done }],
+          [{ type: 'dip', from, to: bottleneck.at, done }],
         )
-      : tell(what, t('Every Region still has a majority.'));
+      : narrateAs(what, t('Every Region still has a majority.'));
   }
-  const count = working(held);
+  const count = working(bottleneck);
   if (before === null || before.limit.type === 'keeps-up')
-    return tell(
+    return narrateAs(
       t('The cluster keeps up.'),
       paragraph([
-        t('It does the {wanted} a second that clients ask for.', { wanted }),
-        otherFaultsSentence(world, held) ?? roomSentence(world, held),
+        t('It does the {wanted} a second that clients ask for.', { wanted: requested }),
+        otherFaultsSentence(world, bottleneck) ?? headroomSentence(world, bottleneck),
       ]),
     );
   const gain = t('The cluster now does about {wanted} a second, up from {before}.', {
-    wanted,
-    before: about(before.done) < wanted ? about(before.done) : Math.round(before.done),
+    wanted: requested,
+    before: roundRate(before.done) < requested ? roundRate(before.done) : Math.round(before.done),
   });
   if (before.limit.type === 'one-key' && load.path === 'any' && load.keys === 'one')
-    return tell(
+    return narrateAs(
       t('Followers share the reads.'),
       paragraph([t('Each replica has the key, so each can answer.'), gain]),
     );
   const hasGrown = count > working(before);
   if (
     count < 2 ||
-    held.regions.length < 2 ||
-    (!hasGrown && held.regions.length <= before.regions.length)
+    bottleneck.regions.length < 2 ||
+    (!hasGrown && bottleneck.regions.length <= before.regions.length)
   )
-    return tell(t('The cluster keeps up.'), paragraph([gain, otherFaultsSentence(world, held)]));
+    return narrateAs(
+      t('The cluster keeps up.'),
+      paragraph([gain, otherFaultsSentence(world, bottleneck)]),
+    );
   const replicas = world.pd.maxReplicas ?? count;
-  return tell(
+  return narrateAs(
     t('{number} stores share the work.', { number: capital(counted(count)) }),
     paragraph([
-      kindOf(load) !== 'read' && count > replicas && replicas > 1
+      requestKindOf(load) !== 'read' && count > replicas && replicas > 1
         ? t('Each write still goes to {number} stores, but not always to the same {number}.', {
             number: counted(replicas),
           })
@@ -188,7 +200,7 @@ function keepingUp(world: World, { held, before }: LoadVerdict, load: Load): Tol
 
 const working = ({ stores, idle }: Bottleneck): number => stores.length - idle.length;
 
-function roomSentence({ settings }: World, { full }: Bottleneck): string {
+function headroomSentence({ settings }: World, { full }: Bottleneck): string {
   const cost = settings['cpu.request-time'];
   if (cost === 0) return t('Requests cost no processor time here, because cpu.request-time is 0.');
   return full.length > 0

@@ -8,14 +8,14 @@ import { touchedKeysWords } from '../../topics/clients/request-words.ts';
 import { isBuffering, stepAround } from '../../topics/clients/step-requests.ts';
 import { txnOf } from '../../topics/transactions/transaction.ts';
 import { tsWord } from '../../topics/transactions/txn-words.ts';
-import type { Words } from './told.ts';
+import type { Wording } from './narration.ts';
 
 /** Returns null unless the operation, or the step that it belongs to, is a successful write. */
-export function writeWords(world: World, asked: Operation): Words | null {
-  const step = stepAround(world, asked.op);
-  const { request } = step?.asked.op === asked.op ? step : asked;
-  const writer = txnOf(world, asked.txnTs ?? -1);
-  if (writer === null || !isBuffering(request) || asked.outcome?.status !== 'ok') return null;
+export function writeWords(world: World, clientOp: Operation): Wording | null {
+  const step = stepAround(world, clientOp.op);
+  const { request } = step?.asked.op === clientOp.op ? step : clientOp;
+  const writer = txnOf(world, clientOp.txnTs ?? -1);
+  if (writer === null || !isBuffering(request) || clientOp.outcome?.status !== 'ok') return null;
   const { name: txn, client, commitTs } = writer;
   const key = touchedKeysWords(request);
   const isDelete = !('value' in request);
@@ -26,7 +26,7 @@ export function writeWords(world: World, asked: Operation): Words | null {
     key,
     value,
   });
-  if (asked.request.type === 'commit')
+  if (clientOp.request.type === 'commit')
     return {
       what: t('{write}, for all to see.', { write }),
       then: t(
@@ -36,7 +36,7 @@ export function writeWords(world: World, asked: Operation): Words | null {
         },
       ),
     };
-  if (writer.pessimistic && !asked.isUnlocked && !asked.isLockLost)
+  if (writer.pessimistic && !clientOp.isUnlocked && !clientOp.isLockLost)
     return {
       what: t(
         '{txn} locked {key}, then {isDelete, select, true {deleted it} other {wrote {value}}}.',

@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest';
 import { stepper } from '../../../testing/harness/drivers/stepper.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
-import { leaderOfKey } from '../../topics/transactions/key-home.ts';
+import { leaderOfKey } from '../../topics/transactions/key-lookup.ts';
 import { storyOf } from '../story/story.ts';
 
 const BOTH = 'c1: begin as A; c2: begin as B';

@@ -2,21 +2,21 @@
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Bytes } from '../../../base/bytes.ts';
-import { operation } from '../../topics/cluster/questions.ts';
+import { operation } from '../../topics/cluster/selectors.ts';
 import type { Operation } from '../../state/clients.ts';
 import { listed, shown } from '../../state/format.ts';
-import type { Transaction } from '../../state/mvcc.ts';
+import type { TrackedTxn } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import { attemptsOf } from '../../topics/transactions/transaction.ts';
 import { keysWord } from '../../topics/transactions/txn-words.ts';
-import { going, telling, type Claim, type Kind, type Story } from './told.ts';
-import { isSound } from './troubles.ts';
+import { ongoing, narrating, type Claim, type NarrationKind, type Story } from './narration.ts';
+import { isSound } from './cluster-problems.ts';
 
 const accountsOf = ({ request }: Operation): Bytes[] =>
   request.type === 'move' ? [request.from, request.to] : [];
 
 /** Anything else that happens to one of the two matters more than their conflict. */
-const ORDINARY: ReadonlySet<Kind> = new Set([
+const ORDINARY: ReadonlySet<NarrationKind> = new Set([
   'reading',
   'locking',
   'locked',
@@ -27,9 +27,9 @@ const ORDINARY: ReadonlySet<Kind> = new Set([
 ]);
 
 /** The first time that one of these transactions conflicted with another client's. */
-function firstClash(
-  attempts: readonly Transaction[],
-): { key: Bytes; loser: Transaction; holder: Transaction } | undefined {
+function firstConflict(
+  attempts: readonly TrackedTxn[],
+): { key: Bytes; loser: TrackedTxn; holder: TrackedTxn } | undefined {
   return attempts
     .flatMap((loser) => {
       const { waited, waits, conflict } = loser;
@@ -38,9 +38,11 @@ function firstClash(
         lockTs: conflict.startTs,
         since: conflict.at,
       };
-      return [...waited, waits, refusal].flatMap((met) => {
-        const holder = attempts.find(({ startTs }) => startTs === met?.lockTs);
-        return met && holder && holder.client !== loser.client ? { ...met, loser, holder } : [];
+      return [...waited, waits, refusal].flatMap((encounter) => {
+        const holder = attempts.find(({ startTs }) => startTs === encounter?.lockTs);
+        return encounter && holder && holder.client !== loser.client
+          ? { ...encounter, loser, holder }
+          : [];
       });
     })
     .toSorted((a, b) => a.since - b.since)[0];
@@ -48,29 +50,29 @@ function firstClash(
 
 export function conflictStory(
   world: World,
-  asked: Operation,
+  clientOp: Operation,
   storyOf: (each: Operation) => Story | null,
 ): Story | null {
   const before = world.deeds.list.findLast(
-    ({ command }) => command.type === 'request' && command.client !== asked.client,
+    ({ command }) => command.type === 'request' && command.client !== clientOp.client,
   );
   const rival = operation(world, before?.op ?? -1);
-  if (rival === null || (rival.endedAt ?? Infinity) <= asked.startedAt) return null;
-  const shared = accountsOf(rival).filter((key) => accountsOf(asked).includes(key));
+  if (rival === null || (rival.endedAt ?? Infinity) <= clientOp.startedAt) return null;
+  const shared = accountsOf(rival).filter((key) => accountsOf(clientOp).includes(key));
   if (shared.length === 0) return null;
-  const both = [rival, asked];
+  const both = [rival, clientOp];
   const stories = both.flatMap((each) => storyOf(each) ?? []);
-  if (stories.length < 2) return stories.find(({ told }) => told.pace !== 'rest') ?? null;
-  const busy = stories.filter(({ told }) => told.pace !== 'rest');
-  const troubled = stories.filter(({ told }) => !ORDINARY.has(told.kind));
+  if (stories.length < 2) return stories.find(({ narration }) => narration.pace !== 'rest') ?? null;
+  const busy = stories.filter(({ narration }) => narration.pace !== 'rest');
+  const unusual = stories.filter(({ narration }) => !ORDINARY.has(narration.kind));
   const until = Math.max(...stories.map((story) => story.until));
-  const urgent = troubled.find((story) => busy.includes(story)) ?? busy[0] ?? troubled[0];
-  if (urgent !== undefined && troubled.length > 0) return { told: urgent.told, until };
-  const clash = firstClash(both.flatMap((each) => attemptsOf(world, each)));
+  const urgent = unusual.find((story) => busy.includes(story)) ?? busy[0] ?? unusual[0];
+  if (urgent !== undefined && unusual.length > 0) return { narration: urgent.narration, until };
+  const clash = firstConflict(both.flatMap((each) => attemptsOf(world, each)));
   const repeaters = both
     .filter((each) => attemptsOf(world, each).length > 1)
     .map(({ client }) => client);
-  const claims: Claim[] = stories.flatMap(({ told }) => told.claims);
+  const claims: Claim[] = stories.flatMap(({ narration }) => narration.claims);
   if (clash !== undefined)
     claims.push({
       type: 'met',
@@ -82,7 +84,7 @@ export function conflictStory(
   const count = repeaters.length;
   const clients = count > 0 ? listed(repeaters) : (clash?.loser.client ?? '');
   if (busy.length === 0) {
-    const told = telling(
+    const narration = narrating(
       'both-finished',
       'rest',
       claims,
@@ -98,12 +100,12 @@ export function conflictStory(
         isSound(world) ? t('No money is lost.') : null,
       ]),
     );
-    return { told, until };
+    return { narration, until };
   }
-  const pace = busy.some(({ told }) => told.pace === 'watch') ? 'watch' : 'wait';
+  const pace = busy.some(({ narration }) => narration.pace === 'watch') ? 'watch' : 'wait';
   if (clash === undefined)
-    return going(
-      telling(
+    return ongoing(
+      narrating(
         'racing',
         pace,
         claims,
@@ -115,9 +117,9 @@ export function conflictStory(
         }),
       ),
     );
-  return going(
+  return ongoing(
     count > 0
-      ? telling(
+      ? narrating(
           'starting-over',
           pace,
           claims,
@@ -127,7 +129,7 @@ export function conflictStory(
             'Going on with the old balances could undo the other transfer. The new attempt reads them again.',
           ),
         )
-      : telling(
+      : narrating(
           'lock-wait',
           pace,
           claims,

@@ -4,9 +4,9 @@ import { t } from '../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { primaryOf } from '../../topics/bank/account-words.ts';
 import { capital, shown } from '../../state/format.ts';
-import type { Transaction } from '../../state/mvcc.ts';
+import type { TrackedTxn } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
-import { versionsOfKey } from '../../topics/transactions/key-home.ts';
+import { versionsOfKey } from '../../topics/transactions/key-lookup.ts';
 import {
   asksPrimary,
   ignoresLocks,
@@ -15,7 +15,7 @@ import {
 } from '../../topics/transactions/read-at.ts';
 import { keysEnded, lockedKeys } from '../../topics/transactions/transaction.ts';
 import { keysWord } from '../../topics/transactions/txn-words.ts';
-import { telling, type Told } from './told.ts';
+import { narrating, type Narration } from './narration.ts';
 
 export const asyncReason = (): string =>
   t('With async commit, a transaction is committed once all its keys are locked.');
@@ -29,17 +29,19 @@ export const clientDied = (world: World, client: NodeId, since: Micros): string 
     ? t('{client} lost power', { client })
     : t('{client} died', { client });
 
-export function leftBehind(world: World, at: Micros, txn: Transaction): Told {
+export function leftBehind(world: World, at: Micros, txn: TrackedTxn): Narration {
   const { client, begunAt } = txn;
   const name = txn.move ? t('the transfer') : txn.name;
-  const tell = telling('abandoned', 'rest', [{ type: 'died', node: client, since: begunAt }]);
-  return tell(
+  const narrateAs = narrating('abandoned', 'rest', [
+    { type: 'died', node: client, since: begunAt },
+  ]);
+  return narrateAs(
     leftHeadline(txn, name, clientDied(world, client, begunAt)),
     leftReason(world, at, txn, name),
   );
 }
 
-function leftHeadline(txn: Transaction, name: string, death: string): string {
+function leftHeadline(txn: TrackedTxn, name: string, death: string): string {
   const locked = lockedKeys(txn).toSorted();
   if (txn.committedAt !== null) {
     if (locked.length > 0) return t('{death} after the commit point.', { death });
@@ -59,7 +61,7 @@ function leftHeadline(txn: Transaction, name: string, death: string): string {
     : t('{death} and left {keys} locked.', { death, keys: keysWord(locked) });
 }
 
-function leftReason(world: World, at: Micros, txn: Transaction, name: string): string {
+function leftReason(world: World, at: Micros, txn: TrackedTxn, name: string): string {
   const { client, path } = txn;
   const primary = primaryOf(txn);
   const [left] = lockedKeys(txn);
@@ -116,7 +118,7 @@ function leftReason(world: World, at: Micros, txn: Transaction, name: string): s
 }
 
 /** Explains how a read would miss part of this committed transaction because a rule is off. */
-export function misreadReason(world: World, txn: Transaction): string | null {
+export function misreadReason(world: World, txn: TrackedTxn): string | null {
   for (const locked of lockedKeys(txn)) {
     const versions = versionsOfKey(world, locked);
     if (!versions?.lock || !missesCommit(world, versions, Number.MAX_SAFE_INTEGER)) continue;

@@ -5,17 +5,17 @@ import { below, newRng } from '../../../base/rng.ts';
 import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import {
   listener,
-  textOf,
-  type Heard,
-  type Listener,
+  narrationText,
+  type TimedNarration,
+  type NarrationListener,
 } from '../../../testing/harness/drivers/listener.ts';
 import { nodeName } from '../../state/format.ts';
-import { leaderOfKey } from '../../topics/transactions/key-home.ts';
+import { leaderOfKey } from '../../topics/transactions/key-lookup.ts';
 import { lockedKeys } from '../../topics/transactions/transaction.ts';
 import { everyNth, sampled } from '../../../testing/harness/whole-matrix.ts';
 
 /** S1 leads ann's Region, and S3 leads nothing. */
-async function twoRegions(joesLeader: string): Promise<Listener> {
+async function twoRegions(joesLeader: string): Promise<NarrationListener> {
   const visit = await listener(2);
   const { lab } = visit;
   await runAll(lab, ['config set schedule.leader-schedule-limit 0', 'try split joe', 'wait 1s']);
@@ -42,7 +42,7 @@ test.each(everyNth(7, CASES))(
     const { lab, hear, problems } = await twoRegions(leader);
     await hear(['move 30 ann joe'], ({ kind }) => kind === step);
     await lab.pass(ms * 1000);
-    const isHonest = ({ then, pace }: Heard): boolean => {
+    const isHonest = ({ then, pace }: TimedNarration): boolean => {
       const txn = lab.world.transactions.list.at(-1);
       const orphans = ['ann', 'joe'].filter((key) => leaderOfKey(lab.world, key) === null);
       if (then?.includes('in the log, so'))
@@ -52,7 +52,7 @@ test.each(everyNth(7, CASES))(
     const heard = await hear([`kill ${victim}`], isHonest);
     const ending = (await hear(['wait 1s'])).at(-1);
     expect(problems).toEqual([]);
-    expect(textOf(heard[0])).toMatch(
+    expect(narrationText(heard[0])).toMatch(
       RegExp(`${nodeName(victim)}|’s leader died|lost their leader`),
     );
     expect(
@@ -62,13 +62,13 @@ test.each(everyNth(7, CASES))(
     ).toBe(true);
     if (victim === 'c1') expect(ending?.kind).toBe('abandoned');
     else if (victim === 'pd1')
-      expect(textOf(ending)).toMatch(/^(Both changed|c1 could not move).*PD/);
-    else expect(textOf(ending)).toMatch(/^Both changed\. No money is lost\. \/ .*S\d/);
+      expect(narrationText(ending)).toMatch(/^(Both changed|c1 could not move).*PD/);
+    else expect(narrationText(ending)).toMatch(/^Both changed\. No money is lost\. \/ .*S\d/);
   },
 );
 
 const ACTIONS = ['write', 'split', 'move', 'move', 'conflict', 'kill', 'store'].map(
-  (wish) => `try ${wish}`,
+  (request) => `try ${request}`,
 );
 const TYPED = [
   'begin',

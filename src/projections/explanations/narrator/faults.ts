@@ -9,7 +9,7 @@ import {
   replicasOf,
   storesOf,
   termSpans,
-} from '../../topics/cluster/questions.ts';
+} from '../../topics/cluster/selectors.ts';
 import { canTalk, hasCuts } from '../../topics/cluster/reach.ts';
 import {
   reaches,
@@ -19,32 +19,32 @@ import {
   type MappedRegion,
 } from '../../topics/cluster/region-map.ts';
 import { canElect } from '../../topics/pd/pd-group-words.ts';
-import type { Deed } from '../../state/deeds.ts';
+import type { UserCommand } from '../../state/user-commands.ts';
 import { duration, capital, counted, nameIn, nodeName, nodeNames } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 import { availabilityOf, type Availability } from '../../topics/status/availability.ts';
-import { troubleSentence } from '../../topics/status/outage-words.ts';
+import { missingVoterSentence } from '../../topics/status/outage-words.ts';
 import { lastLeadership } from '../../topics/status/region-status.ts';
-import { itemNews, headed } from './news.ts';
+import { narrateItem, fitHeadline } from './activity-narration.ts';
 import { sameDataHeadline } from './same-data.ts';
 import {
   itemClaims,
-  claiming,
-  telling,
+  withClaims,
+  narrating,
   type Claim,
   type Story,
-  type Told,
-  type Words,
-} from './told.ts';
+  type Narration,
+  type Wording,
+} from './narration.ts';
 import {
   isSound,
   missingStores,
   outClaims,
-  pdOut,
+  pdOutage,
   regionClaims,
   regionsName,
-  troublesOf,
-} from './troubles.ts';
+  problemsOf,
+} from './cluster-problems.ts';
 import { newestItem } from '../../state/activity.ts';
 import { catchUpReason } from '../events/activity-words.ts';
 import { faultOf } from '../../../sim/commands/all.ts';
@@ -56,20 +56,20 @@ import {
 } from '../../../sim/commands/fault.ts';
 
 /** Whether the narrator follows the command as a fault or a repair. A wrong clock or rule has no effect to wait for. */
-export function isFault({ command }: Deed): boolean {
+export function isFault({ command }: UserCommand): boolean {
   const kind = faultOf(command)?.kind;
   return kind !== undefined && kind !== 'clock' && kind !== 'rule';
 }
 
-export function starting(world: World): Told {
+export function narrateStartup(world: World): Narration {
   const claims: Claim[] = [{ type: 'regions', count: 0 }];
   return (world.nodes[PD_NODE]?.incarnation ?? 0) > 0 && !canElect(world)
-    ? telling(
+    ? narrating(
         'starting',
         'rest',
         claims,
       )(t('The cluster can’t start without PD.'), t('Each store has to register with PD first.'))
-    : telling(
+    : narrating(
         'starting',
         'wait',
         claims,
@@ -79,24 +79,24 @@ export function starting(world: World): Told {
 export const replicaCount = (world: World, store: NodeId): number =>
   mapRegions(world).filter(({ stores }) => stores.includes(store)).length;
 
-export function calm(world: World): Told {
+export function narrateHealthy(world: World): Narration {
   const regions = mapRegions(world).length;
   const stores = storesOf(world).map(
     (store) => ({ type: 'replicas', store, count: replicaCount(world, store) }) as const,
   );
   const count = stores.filter((each) => each.count > 0).length;
   const number = capital(counted(count));
-  const tell = telling('calm', 'rest', [{ type: 'regions', count: regions }, ...stores]);
+  const narrateAs = narrating('calm', 'rest', [{ type: 'regions', count: regions }, ...stores]);
   if (regions > 1)
-    return tell(
+    return narrateAs(
       t(
         '{count, plural, one {One computer keeps {regions} Regions.} other {{number} computers share {regions} Regions.}}',
         { count, number, regions: counted(regions) },
       ),
       t('Each Region is a range of keys.'),
     );
-  if (count === stores.length) return tell(sameDataHeadline(count));
-  return tell(
+  if (count === stores.length) return narrateAs(sameDataHeadline(count));
+  return narrateAs(
     t(
       '{count, plural, one {One of {stores} computers keeps all the data.} other {{number} of {stores} computers keep the same data.}}',
       { count, number, stores: counted(stores.length) },
@@ -104,39 +104,45 @@ export function calm(world: World): Told {
   );
 }
 
-export function faultStory(world: World, deed: Deed): Story | null {
-  const fault = faultOf(deed.command);
+export function faultStory(world: World, issued: UserCommand): Story | null {
+  const fault = faultOf(issued.command);
   if (fault === null) return null;
-  let told = affectsService(fault) ? afterFault(world, deed, fault) : null;
-  if (fault.kind === 'election') told = elections(world, deed) ?? takenOver(world, deed.at);
-  return told && { told, until: deed.at };
+  let narration = affectsService(fault) ? afterFault(world, issued, fault) : null;
+  if (fault.kind === 'election')
+    narration = narrateElections(world, issued) ?? takenOver(world, issued.at);
+  return narration && { narration, until: issued.at };
 }
 
 /** The one node that a fault is aimed at. Links that were cut or restored at the same instant count as one fault. */
-function targetOf({ deeds }: World, { at }: Deed, fault: CommandFault): NodeId | null {
+function targetOf(
+  { deeds: actions }: World,
+  { at }: UserCommand,
+  fault: CommandFault,
+): NodeId | null {
   if (fault.kind !== 'cut') return soleTargetOf(fault);
-  const links = deeds.list.flatMap((deed) => {
-    const other = deed.at === at ? faultOf(deed.command) : null;
+  const links = actions.list.flatMap((issued) => {
+    const other = issued.at === at ? faultOf(issued.command) : null;
     return other?.kind === 'cut' && other.does === fault.does ? other.links : [];
   });
   return soleTargetOf({ nodes: [], links });
 }
 
-function afterFault(world: World, deed: Deed, fault: CommandFault): Told | null {
-  const node = targetOf(world, deed, fault);
+function afterFault(world: World, issued: UserCommand, fault: CommandFault): Narration | null {
+  const node = targetOf(world, issued, fault);
   if (node !== null && world.nodes[node]?.kind !== 'store')
-    return isPdNode(node) ? pdOut(world) : null;
+    return isPdNode(node) ? pdOutage(world) : null;
   const missing = missingStores(world);
-  const election = elections(world, deed);
+  const election = narrateElections(world, issued);
   if (election !== null) return election;
-  if (bringsBack(fault)) return catchingUp(world, deed.at) ?? repaired(world, node);
-  if (missing.length === 0) return fault.kind === 'power-cut' ? calm(world) : pdOut(world);
+  if (bringsBack(fault)) return catchingUp(world, issued.at) ?? repaired(world, node);
+  if (missing.length === 0)
+    return fault.kind === 'power-cut' ? narrateHealthy(world) : pdOutage(world);
   if (node !== null && !missing.includes(node)) return null;
-  return takenOver(world, deed.at) ?? storesOut(world);
+  return takenOver(world, issued.at) ?? storesOut(world);
 }
 
 function needLeaders(world: World): string {
-  const ids = troublesOf(world).vacant.map(({ id }) => id);
+  const ids = problemsOf(world).vacant.map(({ id }) => id);
   return t('{regions} {count, plural, one {needs} other {need}} a leader.', {
     regions: regionsName(ids),
     count: ids.length,
@@ -144,39 +150,41 @@ function needLeaders(world: World): string {
 }
 
 /** A tie lasts until a store campaigns in the next term. */
-export function tied(world: World): Told | null {
-  const { vacant } = troublesOf(world);
-  if (vacant.length === 0) return null;
+export function narrateTie(world: World): Narration | null {
+  const { vacant: leaderless } = problemsOf(world);
+  if (leaderless.length === 0) return null;
   const item = newestItem(world.history, 'tie', ({ region, term }) => {
     const last = termSpans(world, region).at(-1);
-    return last?.term === term && last.leader === null && vacant.some(({ id }) => id === region);
+    return (
+      last?.term === term && last.leader === null && leaderless.some(({ id }) => id === region)
+    );
   });
-  return item ? { ...itemNews(world, item), kind: 'tied', pace: 'wait' } : null;
+  return item ? { ...narrateItem(world, item), kind: 'tied', pace: 'wait' } : null;
 }
 
 /** The text names no candidate and counts no Regions, because those change faster than anyone can read. */
-export function elections(world: World, deed: Deed | undefined): Told | null {
-  const { vacant } = troublesOf(world);
-  const [first] = vacant;
+export function narrateElections(world: World, issued: UserCommand | undefined): Narration | null {
+  const { vacant: leaderless } = problemsOf(world);
+  const [first] = leaderless;
   if (first === undefined) return null;
-  const since = deed?.at ?? 0;
+  const since = issued?.at ?? 0;
   const missing = missingStores(world);
   const claims = regionClaims(
-    vacant.map(({ id }) => id),
+    leaderless.map(({ id }) => id),
     'vacant',
   );
-  const pace = vacant.some(({ status }) => status.kind === 'electing') ? 'watch' : 'wait';
+  const pace = leaderless.some(({ status }) => status.kind === 'electing') ? 'watch' : 'wait';
   if (world.timeline.campaigns.some(({ at, store }) => at >= since && !missing.includes(store)))
-    return telling('electing', pace, [...claims, { type: 'campaigned', since }])(
+    return narrating('electing', pace, [...claims, { type: 'campaigned', since }])(
       t('The stores vote for a leader.'),
       isSound(world)
         ? t('The winner needs a majority, and only a store with every confirmed write can get one.')
         : null,
     );
-  const tell = telling('leader-out', pace, claims);
-  if (deed?.command.type === 'power-cut')
-    return claiming(
-      tell(
+  const narrateAs = narrating('leader-out', pace, claims);
+  if (issued?.command.type === 'power-cut')
+    return withClaims(
+      narrateAs(
         t('Every computer lost power.'),
         t(
           'The cluster was closed or reloaded. The stores that were running restart from their disks.',
@@ -186,18 +194,18 @@ export function elections(world: World, deed: Deed | undefined): Told | null {
     );
   const old = lastLeadership(world, first.id)?.store;
   if (old === undefined || !missing.includes(old))
-    return tell(
+    return narrateAs(
       needLeaders(world),
       t('The first store whose election timer runs out will ask for votes.'),
     );
   const { what, then } = lostLeaderWords(world, first.id, old);
-  return claiming(tell(what, then), [
+  return withClaims(narrateAs(what, then), [
     ...outClaims(world, [old]),
     { type: 'led', store: old, region: first.id },
   ]);
 }
 
-function lostLeaderWords(world: World, region: RegionId, old: NodeId): Words {
+function lostLeaderWords(world: World, region: RegionId, old: NodeId): Wording {
   const isMany = hasManyRegions(world);
   const running = replicasOf(world, region)
     .map(({ store }) => store)
@@ -218,7 +226,7 @@ function lostLeaderWords(world: World, region: RegionId, old: NodeId): Words {
   return {
     what:
       world.nodes[old]?.status !== 'down'
-        ? troubleSentence(world, [old])
+        ? missingVoterSentence(world, [old])
         : t('{store}, {isMany, select, true {a} other {the}} leader, is down.', {
             store: nodeName(old),
             isMany,
@@ -236,7 +244,7 @@ const leaderAt = (world: World, region: RegionId, at: Micros): NodeId | null =>
   termSpans(world, region).findLast(({ leaderFrom }) => leaderFrom !== null && leaderFrom <= at)
     ?.leader ?? null;
 
-function takenOver(world: World, since: Micros): Told | null {
+function takenOver(world: World, since: Micros): Narration | null {
   const missing = missingStores(world);
   const changes = mapRegions(world).flatMap((region) => {
     const from = leaderAt(world, region.id, since);
@@ -246,7 +254,7 @@ function takenOver(world: World, since: Micros): Told | null {
       : [];
   });
   if (changes.length === 0) return null;
-  const heirs = [...new Set(changes.map(({ store }) => store))].toSorted();
+  const successors = [...new Set(changes.map(({ store }) => store))].toSorted();
   const claims = changes.map(({ region, store }): Claim => ({
     type: 'leads',
     store,
@@ -273,21 +281,21 @@ function takenOver(world: World, since: Micros): Told | null {
             isTied: tie !== undefined,
           },
         )
-      : troubleSentence(world, missing),
+      : missingVoterSentence(world, missing),
     t('{stores} took over{isSound, select, true {, with every confirmed write} other {}}.', {
-      stores: nodeNames(heirs),
+      stores: nodeNames(successors),
       isSound: isSound(world),
     }),
   ]);
-  const tell = telling('taken-over', 'rest', [
+  const narrateAs = narrating('taken-over', 'rest', [
     ...claims,
     ...outClaims(world, missing),
     ...itemClaims(item),
     ...(tie ? [tie] : []),
   ]);
-  if (!isSound(world)) return tell(t('A new leader has taken over.'), then);
-  return claiming(
-    tell(t('Nothing is lost.'), then),
+  if (!isSound(world)) return narrateAs(t('A new leader has taken over.'), then);
+  return withClaims(
+    narrateAs(t('Nothing is lost.'), then),
     changes.map((change) => ({ type: 'inherited', ...change, region: change.region.id })),
   );
 }
@@ -313,12 +321,12 @@ function enoughSentence(world: World, only: Availability): string | null {
   return t('Nobody has to wait: {working} of {voters} are enough.', { working, voters });
 }
 
-function storesOut(world: World): Told {
+function storesOut(world: World): Narration {
   const missing = missingStores(world);
   const regions = mapRegions(world);
   const only = regions.length === 1 && regions[0] ? availabilityOf(world, regions[0]) : null;
-  const { what, then } = headed(
-    troubleSentence(world, missing),
+  const { what, then } = fitHeadline(
+    missingVoterSentence(world, missing),
     t('Several stores are out.'),
     (only && enoughSentence(world, only)) ?? t('Every Region still has a majority.'),
   );
@@ -326,14 +334,14 @@ function storesOut(world: World): Told {
     regions.map(({ id }) => id),
     'working',
   );
-  return telling('store-out', 'rest', [...outClaims(world, missing), ...working])(what, then);
+  return narrating('store-out', 'rest', [...outClaims(world, missing), ...working])(what, then);
 }
 
 /** Describes the cluster's state when nothing is in progress. */
-export const standing = (world: World): Told =>
-  pdOut(world) ?? (missingStores(world).length > 0 ? storesOut(world) : calm(world));
+export const narrateStatus = (world: World): Narration =>
+  pdOutage(world) ?? (missingStores(world).length > 0 ? storesOut(world) : narrateHealthy(world));
 
-function catchingUp(world: World, since: Micros): Told | null {
+function catchingUp(world: World, since: Micros): Narration | null {
   for (const { store, lacks, snapshots } of world.returning) {
     const leaders = lacks.flatMap(({ region, index }) => {
       const leader = leaderOf(world, region);
@@ -349,27 +357,27 @@ function catchingUp(world: World, since: Micros): Told | null {
       leaders.some(({ progress }) =>
         progress.some((peer) => peer.store === store && peer.state === 'snapshot'),
       );
-    const tell = telling('returning', 'watch', [{ type: 'node', node: store, is: 'up' }]);
+    const narrateAs = narrating('returning', 'watch', [{ type: 'node', node: store, is: 'up' }]);
     return bySnapshot
-      ? tell(t('{store} needs a snapshot.', { store: nodeName(store) }), catchUpReason(true))
-      : tell(
+      ? narrateAs(t('{store} needs a snapshot.', { store: nodeName(store) }), catchUpReason(true))
+      : narrateAs(
           t('{store} is behind the others.', { store: nodeName(store) }),
           t('The leader first finds out which entries it lacks.'),
         );
   }
   const item = newestItem(world.history, 'caught-up', ({ at }) => at >= since);
-  return item ? { ...itemNews(world, item), kind: 'back' } : null;
+  return item ? { ...narrateItem(world, item), kind: 'back' } : null;
 }
 
-function repaired(world: World, node: NodeId | null): Told | null {
+function repaired(world: World, node: NodeId | null): Narration | null {
   const regions = mapRegions(world);
   const missing = missingStores(world);
   if (missing.length > 0 && (node === null || missing.includes(node))) return storesOut(world);
   const servers = Object.values(world.nodes).filter(({ kind }) => kind !== 'client');
   const up = servers.filter(({ status }) => status === 'up').map(({ id }) => id);
   const claims = up.map((id): Claim => ({ type: 'node', node: id, is: 'up' }));
-  const isWhole = up.length === servers.length && !hasCuts(world);
-  if (node === null ? !isWhole : !up.includes(node) || world.nodes[node]?.generation !== 1)
+  const isFullyUp = up.length === servers.length && !hasCuts(world);
+  if (node === null ? !isFullyUp : !up.includes(node) || world.nodes[node]?.generation !== 1)
     return null;
   const what =
     node === null
@@ -382,11 +390,11 @@ function repaired(world: World, node: NodeId | null): Told | null {
         world.replicas[store]?.[id]?.leader !== leaderOf(world, id)?.store,
     );
   const catchUp = t('A store that was away learns who leads from the next heartbeat.');
-  if (regions.some(lags)) return telling('returning', 'wait', claims)(what, catchUp);
+  if (regions.some(lags)) return narrating('returning', 'wait', claims)(what, catchUp);
   const leader = regions.length === 1 ? leaderOf(world, regions[0]?.id ?? 0) : null;
-  if (!isWhole || leader === null) return telling('back', 'rest', claims)(what, catchUp);
+  if (!isFullyUp || leader === null) return narrating('back', 'rest', claims)(what, catchUp);
   const { store, region } = leader;
-  return telling('back', 'rest', [...claims, { type: 'leads', store, region }])(
+  return narrating('back', 'rest', [...claims, { type: 'leads', store, region }])(
     t('All computers are back.'),
     t('They follow {leader} now.', { leader: nodeName(store) }),
   );

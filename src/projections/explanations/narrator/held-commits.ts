@@ -2,27 +2,27 @@
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import type { Transaction } from '../../state/mvcc.ts';
+import type { TrackedTxn } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import { primaryOf } from '../../topics/bank/account-words.ts';
 import { keysOrCount } from '../../topics/clients/request-words.ts';
 import { keysEnded, lockedKeys } from '../../topics/transactions/transaction.ts';
 import { tsWord } from '../../topics/transactions/txn-words.ts';
 import { asyncReason } from './dead-clients.ts';
-import { telling, type Told } from './told.ts';
+import { narrating, type Narration } from './narration.ts';
 
-const tell = telling('held', 'rest');
+const narrateHeld = narrating('held', 'rest');
 
-export function heldCommit(world: World, at: Micros, held: Transaction): Told {
+export function heldCommit(world: World, at: Micros, held: TrackedTxn): Narration {
   const { name: txn, client, heldAt, pessimistic } = held;
   if (held.committedAt !== null) return pastCommitPoint(world, held);
   if (keysEnded(held, 'rolled-back').length > 0)
-    return tell(
+    return narrateHeld(
       t('{txn} is rolled back, but {client} has not heard.', { txn, client }),
       t('Another client found its lock expired. The commit can only fail now.'),
     );
   if (heldAt === 'before-locks')
-    return tell(
+    return narrateHeld(
       t('{txn} is about to commit.', { txn }),
       t(
         'No store has its writes yet. If {client} died now, {count, plural, =0 {{txn} would leave no trace} other {its locks would expire, and nothing would change}}.',
@@ -31,7 +31,7 @@ export function heldCommit(world: World, at: Micros, held: Transaction): Told {
     );
   const keys = keysOrCount(held.keys.filter((row) => row.isPrewritten).map(({ key }) => key));
   const isExpired = held.keys.every(({ expiresAt }) => at >= (expiresAt ?? 0));
-  return tell(
+  return narrateHeld(
     t(
       '{txn} {pessimistic, select, true {prewrote} other {locked}} {keys}, but {isAll, select, true {is not committed} other {not the rest yet}}.',
       { txn, pessimistic, keys, isAll: heldAt !== 'between-locks' },
@@ -50,12 +50,12 @@ export function heldCommit(world: World, at: Micros, held: Transaction): Told {
   );
 }
 
-function pastCommitPoint(world: World, held: Transaction): Told {
+function pastCommitPoint(world: World, held: TrackedTxn): Narration {
   const { name: txn, client, path, commitTs } = held;
   const locked = lockedKeys(held).toSorted();
   const keys = keysOrCount(locked);
   const count = locked.length;
-  return tell(
+  return narrateHeld(
     held.heldAt === 'before-answer'
       ? t('{txn} is committed, but {client} has not heard.', { txn, client })
       : t(

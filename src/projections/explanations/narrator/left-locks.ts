@@ -5,80 +5,97 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { newestItem } from '../../state/activity.ts';
 import type { Operation } from '../../state/clients.ts';
 import { shown } from '../../state/format.ts';
-import type { LockMeeting, Transaction } from '../../state/mvcc.ts';
+import type { LockEncounter, TrackedTxn } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import { primaryOf } from '../../topics/bank/account-words.ts';
 import { endedSentence } from '../../topics/clients/outcome-words.ts';
-import { isLeft } from '../../topics/transactions/left-behind.ts';
-import { askerName } from '../../topics/clients/step-requests.ts';
+import { hasLeftLocks } from '../../topics/transactions/left-behind.ts';
+import { requesterName } from '../../topics/clients/step-requests.ts';
 import { tsWord } from '../../topics/transactions/txn-words.ts';
 import { waitEnd } from './lock-waits.ts';
-import { answerItem, headed } from './news.ts';
-import { answerWords } from './statements.ts';
-import { claiming, going, itemClaims, telling, type Story, type Words } from './told.ts';
+import { answerItem, fitHeadline } from './activity-narration.ts';
+import { resultWords } from './statements.ts';
+import {
+  withClaims,
+  ongoing,
+  itemClaims,
+  narrating,
+  type Story,
+  type Wording,
+} from './narration.ts';
 import { txnStory } from './transactions.ts';
-import { isSound, isVacant } from './troubles.ts';
+import { isSound, isLeaderless } from './cluster-problems.ts';
 
 /** Returns null for a failure, a missing leader or a waiting writer, which the general request story covers. */
-export function leftLockStory(world: World, at: Micros, asked: Operation): Story | null {
-  const { op, request, outcome, endedAt, reading } = asked;
+export function leftLockStory(world: World, at: Micros, clientOp: Operation): Story | null {
+  const { op, request, outcome, endedAt, reading } = clientOp;
   const isRead = ['read', 'txn-get', 'txn-scan'].includes(request.type);
-  if (!isRead && (endedAt === null || asked.txnTs === undefined || 'stepwise' in request))
+  if (!isRead && (endedAt === null || clientOp.txnTs === undefined || 'stepwise' in request))
     return null;
-  if (endedAt === null ? isVacant(world, asked.region) : outcome?.status !== 'ok') return null;
+  if (endedAt === null ? isLeaderless(world, clientOp.region) : outcome?.status !== 'ok')
+    return null;
   const txn = world.transactions.list.findLast(
-    (each) => each.met.some((met) => met.op === op) && (each.heldAt || isLeft(world, each)),
+    (each) => each.met.some((met) => met.op === op) && (each.heldAt || hasLeftLocks(world, each)),
   );
-  const meetings = txn?.met.filter((met) => met.op === op) ?? [];
-  const meeting = meetings.findLast(({ status }) => status !== null) ?? meetings[0];
-  if (txn === undefined || meeting === undefined) return null;
-  const { status } = meeting;
+  const encounters = txn?.met.filter((met) => met.op === op) ?? [];
+  const encounter = encounters.findLast(({ status }) => status !== null) ?? encounters[0];
+  if (txn === undefined || encounter === undefined) return null;
+  const { status } = encounter;
   // Another client has removed the lock in the meantime.
   if (endedAt !== null && status === 'alive') return null;
-  const name = askerName(world, asked);
-  const words = meetingWords(world, name, txn, meeting);
-  const { what, then } = headed(words.what, t('{txn} met a lock.', { txn: name }), words.then);
+  const name = requesterName(world, clientOp);
+  const words = encounterWords(world, name, txn, encounter);
+  const { what, then } = fitHeadline(words.what, t('{txn} met a lock.', { txn: name }), words.then);
   // With a TiKV rule turned off, the reader may not have checked the primary, so only the keys show the outcome.
-  const told = isSound(world)
-    ? telling(status === null ? 'lock-met' : 'lock-settled', 'watch', [
+  const narration = isSound(world)
+    ? narrating(status === null ? 'lock-met' : 'lock-settled', 'watch', [
         { type: 'asked', op, holder: txn.startTs, status },
-        ...itemClaims(newestItem(world.history, 'lock-settled', (item) => item.at === meeting.at)),
+        ...itemClaims(
+          newestItem(world.history, 'lock-settled', (item) => item.at === encounter.at),
+        ),
       ])(what, then)
-    : txnStory(world, at, txn).told;
+    : txnStory(world, at, txn).narration;
   if (outcome === null || endedAt === null)
-    return going({ ...told, pace: status === 'alive' ? 'wait' : 'watch' });
-  const answer = answerWords(world, asked);
-  const own =
+    return ongoing({ ...narration, pace: status === 'alive' ? 'wait' : 'watch' });
+  const answer = resultWords(world, clientOp);
+  const resultSentence =
     request.type === 'commit'
       ? t('{txn} is committed.', { txn: name })
-      : endedSentence(name, { ...asked, outcome });
+      : endedSentence(name, { ...clientOp, outcome });
   // If the read got an old value, its version matters more than the check of the primary.
   const isOld = answer !== null && (status === 'pushed' || reading?.keys[0]?.newer);
   const version =
     status === 'committed' || !isRead
       ? null
-      : reading?.keys.find(({ key }) => key === meeting.key)?.version;
+      : reading?.keys.find(({ key }) => key === encounter.key)?.version;
   const origin = version
     ? t('{key}’s version is from {ts}.', {
-        key: shown(meeting.key),
+        key: shown(encounter.key),
         ts: tsWord(world, version.commitTs),
       })
     : null;
-  const sentences = isOld ? [answer.what, answer.then] : [told.then, answer?.what ?? own, origin];
+  const sentences = isOld
+    ? [answer.what, answer.then]
+    : [narration.then, answer?.what ?? resultSentence, origin];
   return {
-    told: claiming(
-      { ...told, then: paragraph(sentences), pace: 'rest' },
-      itemClaims(answerItem(world, asked)),
+    narration: withClaims(
+      { ...narration, then: paragraph(sentences), pace: 'rest' },
+      itemClaims(answerItem(world, clientOp)),
     ),
     until: endedAt,
   };
 }
 
-function meetingWords(world: World, txn: string, other: Transaction, meeting: LockMeeting): Words {
-  const { status } = meeting;
+function encounterWords(
+  world: World,
+  txn: string,
+  other: TrackedTxn,
+  encounter: LockEncounter,
+): Wording {
+  const { status } = encounter;
   const holder = other.name;
   const primary = primaryOf(other);
-  const key = shown(meeting.key);
+  const key = shown(encounter.key);
   if (status === null)
     return {
       what: t('{txn} meets {holder}’s lock on {key}.', { txn, holder, key }),
@@ -107,20 +124,20 @@ function meetingWords(world: World, txn: string, other: Transaction, meeting: Lo
       '{txn} {isCommitted, select, true {finished} other {undid}} what {holder} {isHeld, select, true {had begun} other {left behind}}.',
       { txn, isCommitted, holder, isHeld: Boolean(other.heldAt) },
     ),
-    then: settledReason(world, txn, other, meeting),
+    then: settledReason(world, txn, other, encounter),
   };
 }
 
 function settledReason(
   world: World,
   txn: string,
-  other: Transaction,
-  meeting: LockMeeting,
+  other: TrackedTxn,
+  encounter: LockEncounter,
 ): string {
   const { name: holder, checked, commitTs } = other;
   const primary = primaryOf(other);
-  const key = shown(meeting.key);
-  const isCommitted = meeting.status === 'committed';
+  const key = shown(encounter.key);
+  const isCommitted = encounter.status === 'committed';
   if (checked !== null)
     return t(
       'It asked {primary}, the primary, and then the other keys: {isCommitted, select, true {all} other {not all}} had been locked.',

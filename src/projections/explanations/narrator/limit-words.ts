@@ -4,16 +4,16 @@ import { paragraph, t } from '../../../language/translate.ts';
 import type { Load } from '../../../tikv/client/load.ts';
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { Bottleneck, Limit, LoadVerdict } from '../../state/bottleneck.ts';
+import type { Bottleneck, RateLimit, LoadVerdict } from '../../state/bottleneck.ts';
 import { counted, nodeName, nodeNames } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 import { balances, evictorOf } from '../../topics/traffic/balancing.ts';
 import { stalledRegions } from '../../topics/traffic/outage.ts';
 import { breakdownOf, breakdownSentence } from '../../topics/traffic/wait-breakdown.ts';
 import { slowedWords } from './slow-part-words.ts';
-import type { Words } from './told.ts';
+import type { Wording } from './narration.ts';
 
-export function kindOf(load: Load): 'write' | 'read' | 'request' {
+export function requestKindOf(load: Load): 'write' | 'read' | 'request' {
   const { reads } = trafficOptions(load);
   return reads === 0 ? 'write' : reads === 100 ? 'read' : 'request';
 }
@@ -22,13 +22,13 @@ export function kindOf(load: Load): 'write' | 'read' | 'request' {
  * Rounds a high rate to a multiple of five. A rate that is measured over a few seconds varies by one or two, and that
  * noise should not look like a change in the cluster's capacity.
  */
-export const about = (rate: number): number =>
+export const roundRate = (rate: number): number =>
   rate < 40 ? Math.round(rate) : 5 * Math.round(rate / 5);
 
 /** `then` ends with the cluster's throughput, and `aside` says what would or would not help. */
-export type LimitWords = Words & { readonly aside?: string | null };
+export type LimitWords = Wording & { readonly aside?: string | null };
 
-const paced = (
+const withThroughput = (
   { done, wanted }: Bottleneck,
   what: string,
   reason: string | null,
@@ -47,9 +47,9 @@ const paced = (
 
 /** Returns null if nothing limits the traffic, or if that is not known yet. */
 export function limitWords(world: World, verdict: LoadVerdict, load: Load): LimitWords | null {
-  const { held } = verdict;
-  const { limit, stores } = held;
-  const kind = world.traffic.demand.rate === load.rate ? kindOf(load) : 'request';
+  const { held: bottleneck } = verdict;
+  const { limit, stores } = bottleneck;
+  const kind = world.traffic.demand.rate === load.rate ? requestKindOf(load) : 'request';
   const store = 'store' in limit ? nodeName(limit.store) : '';
   switch (limit.type) {
     case 'stopped':
@@ -72,8 +72,8 @@ export function limitWords(world: World, verdict: LoadVerdict, load: Load): Limi
     case 'one-key':
       return leaderWords(world, verdict, limit, kind);
     case 'latch':
-      return paced(
-        held,
+      return withThroughput(
+        bottleneck,
         t('A key cannot be split.'),
         t(
           'Writes to one key take turns at {store}. Each holds the key’s latch, a short-lived lock, until Raft has committed it.',
@@ -81,27 +81,28 @@ export function limitWords(world: World, verdict: LoadVerdict, load: Load): Limi
         ),
       );
     case 'replicas-full':
-      return paced(
-        held,
+      return withThroughput(
+        bottleneck,
         t('Followers have their limit too.'),
         t('The reads go to one Region, and only its replicas can answer them.'),
       );
     case 'copying':
-      if (isWasting(held)) return paced(held, t('Every store copies every write.'), null);
+      if (isWasting(bottleneck))
+        return withThroughput(bottleneck, t('Every store copies every write.'), null);
       return {
         what: t('Every store copies every write.'),
         then: t(
           'The leaders share the requests, but each store must still copy the others’ writes. So {number} stores manage about {done} a second, not {number} times {alone}.',
           {
             number: counted(stores.length),
-            done: about(held.done),
+            done: roundRate(bottleneck.done),
             alone: Math.round(1000 / world.settings['cpu.request-time']),
           },
         ),
       };
     case 'all-full':
-      return paced(
-        held,
+      return withThroughput(
+        bottleneck,
         t('Every store is busy.'),
         kind === 'read'
           ? t('A read is not copied, so each store adds its full speed.')
@@ -113,11 +114,11 @@ export function limitWords(world: World, verdict: LoadVerdict, load: Load): Limi
       );
     case 'uneven': {
       const { what, then } = unevenWords(limit);
-      return paced(held, what, then, balanceSentence(world, limit));
+      return withThroughput(bottleneck, what, then, balanceSentence(world, limit));
     }
     case 'short-queue':
-      return paced(
-        held,
+      return withThroughput(
+        bottleneck,
         t('{store}’s queue is too short.', { store }),
         t(
           'Its processor is not full, but a full queue answers ServerIsBusy, and clients then wait long before they try again.',
@@ -125,20 +126,20 @@ export function limitWords(world: World, verdict: LoadVerdict, load: Load): Limi
       );
     case 'slowed': {
       const { what, then } = slowedWords(world, limit);
-      return paced(held, what, then);
+      return withThroughput(bottleneck, what, then);
     }
     case 'round-trips':
-      return paced(
-        held,
+      return withThroughput(
+        bottleneck,
         t('Round trips are the limit.'),
         t(
           'Nothing is broken, but messages and disks take time, and clients keep only so many requests under way.',
         ),
       );
     case 'unexplained': {
-      const parts = breakdownOf(held.waits).slice(0, 3);
-      return paced(
-        held,
+      const parts = breakdownOf(bottleneck.waits).slice(0, 3);
+      return withThroughput(
+        bottleneck,
         t('The cluster falls behind.'),
         null,
         parts.length > 0 ? breakdownSentence(parts) : null,
@@ -153,16 +154,16 @@ const isWasting = ({ done, timedOut }: Bottleneck): boolean => timedOut > done /
 /** Describes a bottleneck in which one Region saturates its leader's processor. */
 function leaderWords(
   world: World,
-  { held, before }: LoadVerdict,
-  limit: Limit & { store: NodeId; region: RegionId },
-  kind: ReturnType<typeof kindOf>,
+  { held: bottleneck, before }: LoadVerdict,
+  limit: RateLimit & { store: NodeId; region: RegionId },
+  kind: ReturnType<typeof requestKindOf>,
 ): LimitWords {
-  const { idle } = held;
+  const { idle } = bottleneck;
   const store = nodeName(limit.store);
-  const done = about(held.done);
-  if (isWasting(held))
-    return paced(
-      held,
+  const done = roundRate(bottleneck.done);
+  if (isWasting(bottleneck))
+    return withThroughput(
+      bottleneck,
       t('{store} answers too late.', { store }),
       t('Its processor cannot keep up, so requests wait too long in its queue.'),
     );
@@ -179,11 +180,11 @@ function leaderWords(
           'Every {kind, select, write {write} read {read} other {request}} goes through {store}, which manages about {done} a second.',
           { kind, store, done },
         ),
-        aside: moreStoresSentence(held),
+        aside: moreStoresSentence(bottleneck),
       };
     case 'hot-region':
-      return paced(
-        held,
+      return withThroughput(
+        bottleneck,
         t('One Region fills a whole store.'),
         t('Requests for Region {region} wait at its leader, {store}.', {
           region: limit.region,
@@ -192,8 +193,8 @@ function leaderWords(
         t('Moving that Region would only move the queue.'),
       );
     case 'leader-writes':
-      return paced(
-        held,
+      return withThroughput(
+        bottleneck,
         t('The leader is still full.'),
         t(
           'The followers share the reads and have time to spare. But only the leader, {store}, takes writes, and it gets its share of the reads too.',
@@ -233,7 +234,7 @@ const moreStoresSentence = ({ idle }: Bottleneck): string =>
         'More stores would not help: the keys form one range, called a Region, and a Region has only one leader.',
       );
 
-function outageWords(world: World, limit: Limit & { type: 'outage' }): Words | null {
+function outageWords(world: World, limit: RateLimit & { type: 'outage' }): Wording | null {
   if (limit.silent.length > 0)
     return {
       what: t('Requests still go to {stores}.', { stores: nodeNames(limit.silent) }),
@@ -250,7 +251,7 @@ function outageWords(world: World, limit: Limit & { type: 'outage' }): Words | n
       };
 }
 
-function unevenWords({ most, least }: Limit & { type: 'uneven' }): Words {
+function unevenWords({ most, least }: RateLimit & { type: 'uneven' }): Wording {
   const store = nodeName(most.store);
   const other = nodeName(least.store);
   const what = t('{store} has more than its share.', { store });
@@ -274,7 +275,7 @@ function unevenWords({ most, least }: Limit & { type: 'uneven' }): Words {
 }
 
 /** Says what keeps PD from evening out the stores, if anything does. */
-function balanceSentence(world: World, { least }: Limit & { type: 'uneven' }): string | null {
+function balanceSentence(world: World, { least }: RateLimit & { type: 'uneven' }): string | null {
   const scheduler = evictorOf(world, least.store);
   if (scheduler !== null)
     return t('PD’s {scheduler} keeps leaders away from {store}.', {

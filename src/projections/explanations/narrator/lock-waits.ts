@@ -3,13 +3,13 @@
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { listed, shown } from '../../state/format.ts';
-import type { Transaction } from '../../state/mvcc.ts';
+import type { TrackedTxn } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
-import { isLeft } from '../../topics/transactions/left-behind.ts';
+import { hasLeftLocks } from '../../topics/transactions/left-behind.ts';
 import { stepAround } from '../../topics/clients/step-requests.ts';
 import { txnOf } from '../../topics/transactions/transaction.ts';
 import { txnName } from '../../topics/transactions/txn-words.ts';
-import { telling, type Told } from './told.ts';
+import { narrating, type Narration } from './narration.ts';
 
 const waitClause = (world: World, startTs: number, lockTs: number, key: string): string =>
   t('{txn} waits for {holder}’s lock on {key}', {
@@ -18,7 +18,7 @@ const waitClause = (world: World, startTs: number, lockTs: number, key: string):
     key: shown(key),
   });
 
-export function lockWait(world: World, txn: Transaction): Told {
+export function lockWait(world: World, txn: TrackedTxn): Narration {
   const { startTs } = txn;
   const { key = '', lockTs = 0 } = txn.waits ?? {};
   const holder = txnOf(world, lockTs);
@@ -26,7 +26,7 @@ export function lockWait(world: World, txn: Transaction): Told {
     stepAround(world, txn.lastOp)?.does === 'read' &&
     holder?.phase === 'open' &&
     holder.buffer.every(([each]) => each !== key);
-  return telling('lock-wait', 'wait', [{ type: 'met', startTs, key, holder: lockTs }])(
+  return narrating('lock-wait', 'wait', [{ type: 'met', startTs, key, holder: lockTs }])(
     t('{clause}.', { clause: waitClause(world, startTs, lockTs, key) }),
     holder &&
       paragraph([
@@ -40,7 +40,7 @@ export function lockWait(world: World, txn: Transaction): Told {
   );
 }
 
-export function waitEnd(world: World, txn: string, other: Transaction): string {
+export function waitEnd(world: World, txn: string, other: TrackedTxn): string {
   const { name: holder, path, committedAt, heldAt, pessimistic } = other;
   // An async commit looks unfinished to others until its primary is committed or expires.
   if (committedAt !== null && path !== 'async')
@@ -48,7 +48,7 @@ export function waitEnd(world: World, txn: string, other: Transaction): string {
       holder,
       txn,
     });
-  if (isLeft(world, other))
+  if (hasLeftLocks(world, other))
     return t(
       '{holder} lost its client, so only time can help: {txn} clears the lock once it expires.',
       {
@@ -61,12 +61,12 @@ export function waitEnd(world: World, txn: string, other: Transaction): string {
     : t('The wait ends when {holder} commits or rolls back.', { holder });
 }
 
-export function deadlocked(world: World, { name: txn, deadlock }: Transaction): Told {
+export function deadlocked(world: World, { name: txn, deadlock }: TrackedTxn): Narration {
   const { circle = [], key = '', lockTs = 0 } = deadlock ?? {};
   const waits = circle
     .slice(0, -1)
     .map((each) => waitClause(world, each.startTs, each.lockTs, each.key));
-  return telling('deadlock', 'rest')(
+  return narrating('deadlock', 'rest')(
     t('It is a deadlock, so {txn} has to give way.', { txn }),
     t(
       '{waits}, so {txn} may not wait for {holder}’s on {key}. {txn} should roll back, which frees its locks.',

@@ -8,19 +8,19 @@ import type { OperatorState } from '../../state/pd.ts';
 import type { World } from '../../state/world.ts';
 import { pdLeader } from '../../topics/cluster/pd-group.ts';
 import { planWords, reasonWords } from '../../topics/pd/operator-words.ts';
-import { telling, type Claim, type Told, type Words } from './told.ts';
+import { narrating, type Claim, type Narration, type Wording } from './narration.ts';
 
 export const operatorsOf = (world: World): OperatorState[] =>
   pdLeader(world) === null ? [] : Object.values(world.pd.operators);
 
 const claimOf = ({ plan, step }: OperatorState): Claim => ({ type: 'operator', id: plan.id, step });
 
-export function moves(operators: readonly OperatorState[]): Told | null {
+export function narrateMoves(operators: readonly OperatorState[]): Narration | null {
   const [first] = operators;
   if (first === undefined) return null;
   const { regionId, steps, reason } = first.plan;
   const changed = new Set(operators.map(({ plan }) => plan.regionId)).size;
-  return telling(
+  return narrating(
     'moving',
     'wait',
     operators.map(claimOf),
@@ -39,7 +39,7 @@ export function moves(operators: readonly OperatorState[]): Told | null {
  * Follows only the first move after `since`, because the rest are alike. Until its learner is added, the headline gives
  * PD's reason instead.
  */
-export function moveStep(world: World, since: Micros): Told | null {
+export function moveStep(world: World, since: Micros): Narration | null {
   const [move] = [...world.pd.ended, ...operatorsOf(world)]
     .filter(
       ({ createdAt, plan }) =>
@@ -54,7 +54,7 @@ export function moveStep(world: World, since: Micros): Told | null {
     return null;
   const words = step && stepWords(step, regionId);
   if (!words) return null;
-  return telling('moving', 'watch', [claimOf(move)])(
+  return narrating('moving', 'watch', [claimOf(move)])(
     words.what,
     paragraph([
       t('Step {step} of {steps}.', { step: move.step + 1, steps: steps.length }),
@@ -63,21 +63,21 @@ export function moveStep(world: World, since: Micros): Told | null {
   );
 }
 
-const named = (...stores: StoreId[]): string => nodeNames(stores.map(storeNode));
+const storeNames = (...stores: StoreId[]): string => nodeNames(stores.map(storeNode));
 
-function stepWords(step: OperatorStep, region: number): Words | null {
+function stepWords(step: OperatorStep, region: number): Wording | null {
   switch (step.type) {
     case 'AddLearner':
       return {
         what: t('{store} gets a snapshot of Region {region}.', {
-          store: named(step.toStore),
+          store: storeNames(step.toStore),
           region,
         }),
         then: t('It starts as a learner, which has no vote, so no write has to wait for it.'),
       };
     case 'TransferLeader':
       return {
-        what: t('{store} hands over its leadership.', { store: named(step.fromStore) }),
+        what: t('{store} hands over its leadership.', { store: storeNames(step.fromStore) }),
         then: t('Moving a leader copies no data: another replica takes over.'),
       };
     case 'PromoteLearner':
@@ -95,7 +95,7 @@ function stepWords(step: OperatorStep, region: number): Words | null {
       };
     case 'RemovePeer':
       return {
-        what: t('The replica on {store} is removed.', { store: named(step.fromStore) }),
+        what: t('The replica on {store} is removed.', { store: storeNames(step.fromStore) }),
         then: t('It goes only after the new one has the data.'),
       };
     case 'MergeRegion':
@@ -104,9 +104,9 @@ function stepWords(step: OperatorStep, region: number): Words | null {
   }
 }
 
-const promotion = (stores: readonly StoreId[], isJoint: boolean): Words => ({
+const promotion = (stores: readonly StoreId[], isJoint: boolean): Wording => ({
   what: t('{stores} {count, plural, one {gets} other {get}} a vote.', {
-    stores: named(...stores),
+    stores: storeNames(...stores),
     count: stores.length,
   }),
   then: isJoint

@@ -5,31 +5,35 @@ import { expect, test } from 'vitest';
 import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import {
   listener,
-  textOf,
-  type Heard,
-  type Listener,
+  narrationText,
+  type TimedNarration,
+  type NarrationListener,
 } from '../../../testing/harness/drivers/listener.ts';
 import { microsOf } from '../../../tikv/config.ts';
-import { leaderOf } from '../../topics/cluster/questions.ts';
-import { leaderOfKey } from '../../topics/transactions/key-home.ts';
+import { leaderOf } from '../../topics/cluster/selectors.ts';
+import { leaderOfKey } from '../../topics/transactions/key-lookup.ts';
 import { storyOf } from '../story/story.ts';
 import { narrate } from './narrate.ts';
-import type { Claim } from './told.ts';
+import type { Claim } from './narration.ts';
 import { sampled } from '../../../testing/harness/whole-matrix.ts';
 
-const isLocked = ({ kind }: Heard): boolean => kind === 'locked';
+const isLocked = ({ kind }: TimedNarration): boolean => kind === 'locked';
 
 /** Checks that each sentence lasts for a network hop and that none repeats. Returns the last one. */
-function expectStory({ lab, problems }: Listener, heard: readonly Heard[], kinds: string): string {
+function expectStory(
+  { lab, problems }: NarrationListener,
+  heard: readonly TimedNarration[],
+  kinds: string,
+): string {
   const { settings } = lab.world;
   const hop = microsOf(settings['network.latency'] - settings['network.jitter']);
   expect(heard.map(({ kind }) => kind).join(' ')).toMatch(RegExp(`^${kinds}$`));
   expect(
-    heard.filter(({ at }, i) => (heard[i + 1]?.at ?? Infinity) - at < hop).map(textOf),
+    heard.filter(({ at }, i) => (heard[i + 1]?.at ?? Infinity) - at < hop).map(narrationText),
   ).toEqual([]);
   expect(heard.filter(({ then }) => (then?.length ?? 0) > 130)).toEqual([]);
   expect(problems).toEqual([]);
-  return textOf(heard.at(-1));
+  return narrationText(heard.at(-1));
 }
 
 test.each(sampled([1], [1, 2, 3]))(
@@ -39,7 +43,7 @@ test.each(sampled([1], [1, 2, 3]))(
     const { lab, hear } = visit;
     const story = async (lines: string[], kinds: string): Promise<string> => {
       const ending = expectStory(visit, await hear(lines), kinds);
-      expect(textOf((await hear(['wait 20s']))[0])).toBe(ending);
+      expect(narrationText((await hear(['wait 20s']))[0])).toBe(ending);
       return ending;
     };
     expect(await story([], 'calm')).toBe('Three computers keep the same data. / null');
@@ -66,7 +70,7 @@ test.each(sampled([1], [1, 2, 3]))(
       expectStory(visit, await hear(['try move 30 ann zoe'], isLocked), 'reading locking locked'),
     ).toMatch(/^Both keys are locked\. \/ Transaction A’s locks are saved on most stores/);
     const [death] = await hear([`kill ${leaderOfKey(lab.world, 'zoe')}`], () => true);
-    expect(textOf(death)).toBe(
+    expect(narrationText(death)).toBe(
       'zoe’s leader died. / The lock is in the log, so the next leader has it.',
     );
     expect(await story([], 'key-leader-out safe resumed finished')).toMatch(
@@ -132,7 +136,7 @@ test.each([
   [['kill s1', 'wait 1s', 'restart s1'], /^All computers are back/],
 ])('%j ends in %s', async (lines, ending) => {
   const { hear, problems } = await listener(2);
-  expect(textOf((await hear(lines)).at(-1))).toMatch(ending);
+  expect(narrationText((await hear(lines)).at(-1))).toMatch(ending);
   expect(problems).toEqual([]);
 });
 
@@ -140,7 +144,7 @@ test('the oracle catches false claims, and sentences that have outlived their fa
   const { lab, hear, oracle } = await listener(2);
   await hear(['try move 30 ann bob'], ({ kind }) => kind === 'locking');
   const { at, transactions } = lab.world;
-  const told = narrate(lab.world, at);
+  const narration = narrate(lab.world, at);
   const startTs = transactions.list.at(-1)?.startTs ?? 0;
   const lies: Claim[] = [
     { type: 'key', startTs, key: 'ann', is: 'locked' },
@@ -157,12 +161,12 @@ test('the oracle catches false claims, and sentences that have outlived their fa
     { type: 'event', event: 'splits', at },
     { type: 'pd-out' },
   ];
-  expect(oracle.check(told, at)).toEqual([]);
-  expect(oracle.check({ ...told, claims: lies }, at)).toHaveLength(lies.length);
-  expect(oracle.check({ ...told, claims: [] }, at)).toHaveLength(1);
-  expect(oracle.check({ ...told, kind: 'locked' }, at)).toHaveLength(1);
+  expect(oracle.check(narration, at)).toEqual([]);
+  expect(oracle.check({ ...narration, claims: lies }, at)).toHaveLength(lies.length);
+  expect(oracle.check({ ...narration, claims: [] }, at)).toHaveLength(1);
+  expect(oracle.check({ ...narration, kind: 'locked' }, at)).toHaveLength(1);
   await hear([]);
-  expect(oracle.check(told, lab.world.at)).not.toEqual([]);
+  expect(oracle.check(narration, lab.world.at)).not.toEqual([]);
 });
 
 test('data that a recovery has lost comes before the last action', async () => {

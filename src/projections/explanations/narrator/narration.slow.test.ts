@@ -5,31 +5,31 @@
 import { expect, test } from 'vitest';
 import { narrate } from './narrate.ts';
 import { costOfLosing, shortfallsOf } from '../../topics/status/availability.ts';
-import { leaderOf } from '../../topics/cluster/questions.ts';
+import { leaderOf } from '../../topics/cluster/selectors.ts';
 import { costWords } from '../../topics/status/cost-words.ts';
 import { storyOf } from '../story/story.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
-import type { Lab } from '../../../lab/lab.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
 
-async function ready(): Promise<Lab> {
+async function ready(): Promise<ClusterLab> {
   const lab = await labOf(7, { clients: 1 });
   await runAll(lab, ["wait until {leader('r1')}", 'wait 300ms']);
   return lab;
 }
 
-const told = (lab: Lab) => narrate(lab.world, lab.conductor.now);
-const listed = (lab: Lab) => storyOf(lab.world).map(({ text }) => text);
+const narration = (lab: ClusterLab) => narrate(lab.world, lab.conductor.now);
+const listed = (lab: ClusterLab) => storyOf(lab.world).map(({ text }) => text);
 
 test('a lost majority comes before the last action, and a broken invariant comes before that', async () => {
   const lab = await labOf(2, { clients: 1 });
   await runAll(lab, ['wait 3s', 'join s4', 'join s5', 'load append 10/s for 16s', 'wait 25s']);
   expect(listed(lab)).toContain('1 Region split into 10.');
   await runAll(lab, ['kill s4', 'wait 5s']);
-  expect(told(lab).what).toBe('Nothing is lost.');
+  expect(narration(lab).what).toBe('Nothing is lost.');
   expect(costWords(lab.world, 'kill', 's5').sentence).toBe('If you kill S5, 2 of 10 Regions stop.');
-  const doomed = costOfLosing(lab.world, 's5').filter(({ fate }) => fate === 'stops');
+  const doomed = costOfLosing(lab.world, 's5').filter(({ impact }) => impact === 'stops');
   await lab.run('kill s5');
-  expect(told(lab).what).toBe('Two Regions have stopped.');
+  expect(narration(lab).what).toBe('Two Regions have stopped.');
   expect(shortfallsOf(lab.world).stopped.map(({ region }) => region.id)).toEqual(
     doomed.map(({ id }) => id),
   );
@@ -61,7 +61,7 @@ test('no step of a transaction is explained with heartbeats', async () => {
   for (const line of ['begin', 'put ann 1', 'commit'])
     for (const step of [line, 'wait 1s']) {
       await lab.run(step);
-      expect(Object.values(told(lab)).join(' '), line).not.toMatch(/heartbeat/);
+      expect(Object.values(narration(lab)).join(' '), line).not.toMatch(/heartbeat/);
     }
 });
 
@@ -69,15 +69,15 @@ test('a leader that is cut off has to be replaced, and a follower does not', asy
   const lab = await ready();
   const leader = leaderOf(lab.world, 1)?.store ?? '';
   await lab.run(`isolate ${leader === 's1' ? 's2' : 's1'}`);
-  expect(told(lab).then).toBe('Nobody has to wait: two of three are enough.');
+  expect(narration(lab).then).toBe('Nobody has to wait: two of three are enough.');
   await runAll(lab, ['heal', `isolate ${leader}`]);
-  expect(told(lab).kind).toBe('leader-out');
+  expect(narration(lab).kind).toBe('leader-out');
 });
 
 test('a refusal of PD is told with its reason', async () => {
   const lab = await ready();
   await lab.run('store delete s3');
-  expect(told(lab)).toMatchObject({
+  expect(narration(lab)).toMatchObject({
     what: 'PD refused.',
     then: expect.stringMatching(/^S3 .{20,}/),
   });
@@ -87,19 +87,19 @@ test('what is too long for a headline leads the explanation', async () => {
   const lab = await ready();
   await runAll(lab, [`put ${'k'.repeat(40)} ${'v'.repeat(40)}`, 'wait 1s']);
   await runAll(lab, [`get ${'k'.repeat(40)}`, 'wait 1s']);
-  expect(told(lab).what).toBe('c1’s request worked.');
-  expect(told(lab).then).toMatch(/^c1 read k+… = v+…\. A read goes/);
+  expect(narration(lab).what).toBe('c1’s request worked.');
+  expect(narration(lab).then).toMatch(/^c1 read k+… = v+…\. A read goes/);
   await runAll(lab, ['move 5 ann bob', 'wait 2s']);
-  expect(told(lab).what).toMatch(/^c1 could not move 5 from ann to bob\.$/);
-  expect(told(lab).then).toMatch(/^That is because .*ann/);
+  expect(narration(lab).what).toMatch(/^c1 could not move 5 from ann to bob\.$/);
+  expect(narration(lab).then).toMatch(/^That is because .*ann/);
 });
 
 test('a Region with no replica to spare is said to work only while it has a leader', async () => {
   const lab = await ready();
   await lab.run('kill leader');
-  expect(told(lab).what).toMatch(/^S\d, the leader, is down\.$/);
+  expect(narration(lab).what).toMatch(/^S\d, the leader, is down\.$/);
   await lab.run('wait 4s');
-  expect(told(lab).what).toBe('Nothing is lost.');
+  expect(narration(lab).what).toBe('Nothing is lost.');
 });
 
 test('a paused leader that was replaced long ago does not decide who the voters are', async () => {
@@ -109,7 +109,7 @@ test('a paused leader that was replaced long ago does not decide who the voters 
   expect(lab.world.regions[1]?.region.peers.map(({ storeId }) => storeId)).toContain(4);
   const { store } = leaderOf(lab.world, 1) ?? {};
   await lab.run(`kill ${store}`);
-  expect(told(lab).what).toMatch(/^S\d, the leader, is down\.$/);
+  expect(narration(lab).what).toMatch(/^S\d, the leader, is down\.$/);
 });
 
 test('a dead leader is not called harmless before its successor is elected', async () => {
@@ -121,10 +121,10 @@ test('a dead leader is not called harmless before its successor is elected', asy
     'commit',
     'wait 10ms',
   ]);
-  expect(JSON.stringify(told(lab))).not.toContain('needs only a majority');
+  expect(JSON.stringify(narration(lab))).not.toContain('needs only a majority');
 });
 
-async function fiveLedByS1(): Promise<Lab> {
+async function fiveLedByS1(): Promise<ClusterLab> {
   const lab = await labOf(7, {
     stores: 5,
     clients: 1,
@@ -137,18 +137,18 @@ async function fiveLedByS1(): Promise<Lab> {
 test('a store on the side of a cut-off leader still hears it', async () => {
   const lab = await fiveLedByS1();
   await lab.run('partition s1,s2,c1|s3,s4,s5');
-  expect(told(lab).what).toBe('S1 is cut off from the majority.');
-  expect(told(lab).then).toMatch(/^S2 can still hear it/);
+  expect(narration(lab).what).toBe('S1 is cut off from the majority.');
+  expect(narration(lab).then).toMatch(/^S2 can still hear it/);
   await lab.run('kill s2');
-  expect(told(lab).then).toMatch(/no longer hear from it/);
+  expect(narration(lab).then).toMatch(/no longer hear from it/);
 });
 
 test('a write in the log of a cut-off leader waits for a majority', async () => {
   const lab = await fiveLedByS1();
   await runAll(lab, ['partition s1,s2,c1|s3,s4,s5', 'put ann 2', 'wait 300ms']);
-  expect(told(lab).what).toBe('The write waits for a majority.');
+  expect(narration(lab).what).toBe('The write waits for a majority.');
   await lab.run('kill s1');
-  expect(told(lab).what).toBe('The write waits for a leader.');
+  expect(narration(lab).what).toBe('The write waits for a leader.');
 });
 
 test.each([
@@ -157,5 +157,5 @@ test.each([
 ])('a client may have to wait although the leader has a majority: %s', async (sides, node) => {
   const lab = await fiveLedByS1();
   await lab.run(`partition ${sides}`);
-  expect(told(lab).then).toBe(`Three of five are enough, but c1 can’t reach ${node}.`);
+  expect(narration(lab).then).toBe(`Three of five are enough, but c1 can’t reach ${node}.`);
 });

@@ -3,38 +3,41 @@
 import type { Bytes } from '../../../base/bytes.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import { isAlive, isPaused, leaderOf, termSpans } from '../../topics/cluster/questions.ts';
+import { isAlive, isPaused, leaderOf, termSpans } from '../../topics/cluster/selectors.ts';
 import { pdNode } from '../../topics/cluster/pd-group.ts';
 import { canTalk } from '../../topics/cluster/reach.ts';
 import { nodeName, nodeNames } from '../../state/format.ts';
-import type { Transaction } from '../../state/mvcc.ts';
+import type { TrackedTxn } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
-import { troubleSentence, troubleWords } from '../../topics/status/outage-words.ts';
+import { missingVoterSentence, missingVoterWords } from '../../topics/status/outage-words.ts';
 import { lastLeadership } from '../../topics/status/region-status.ts';
-import { regionOfKey } from '../../topics/transactions/key-home.ts';
+import { regionOfKey } from '../../topics/transactions/key-lookup.ts';
 import { lockedKeys } from '../../topics/transactions/transaction.ts';
 import { keysWord } from '../../topics/transactions/txn-words.ts';
 import { isFault } from './faults.ts';
-import { claiming, telling, type Claim, type Told } from './told.ts';
+import { withClaims, narrating, type Claim, type Narration } from './narration.ts';
 import {
   isSound,
-  isVacant,
+  isLeaderless,
   missingStores,
   outClaims,
   regionClaims,
-  troublesOf,
-} from './troubles.ts';
+  problemsOf,
+} from './cluster-problems.ts';
 import { faultOf } from '../../../sim/commands/all.ts';
 import { hitsNode } from '../../../sim/commands/fault.ts';
 
-export function leaderAwaited(world: World, region: RegionId, what: string): Told {
+export function leaderAwaited(world: World, region: RegionId, what: string): Narration {
   const old = missingStores(world).filter(
     (store) => store === lastLeadership(world, region)?.store,
   );
-  return telling('unled', 'wait', [...regionClaims([region], 'vacant'), ...outClaims(world, old)])(
+  return narrating('unled', 'wait', [
+    ...regionClaims([region], 'vacant'),
+    ...outClaims(world, old),
+  ])(
     what,
     paragraph([
-      old.length === 0 ? null : troubleSentence(world, old),
+      old.length === 0 ? null : missingVoterSentence(world, old),
       t('Every request needs a leader, so the stores have to elect one first.'),
     ]),
   );
@@ -45,55 +48,55 @@ export function clientBlocked(
   world: World,
   client: NodeId,
   regions: readonly (RegionId | null)[],
-): Told | null {
+): Narration | null {
   const claims = outClaims(world, [client]);
   if (isPaused(world, client))
-    return telling(
+    return narrating(
       'blocked',
       'rest',
       claims,
-    )(troubleSentence(world, [client]), t('Its request goes on when it runs again.'));
+    )(missingVoterSentence(world, [client]), t('Its request goes on when it runs again.'));
   const leader = regions
     .flatMap((id) => leaderOf(world, id ?? 0) ?? [])
-    .find(({ store, region }) => !isVacant(world, region) && !canTalk(world, client, store));
+    .find(({ store, region }) => !isLeaderless(world, region) && !canTalk(world, client, store));
   if (leader === undefined) return null;
   const { store, region } = leader;
-  return telling('blocked', 'wait', [...claims, { type: 'leads', store, region }])(
+  return narrating('blocked', 'wait', [...claims, { type: 'leads', store, region }])(
     t('{client} can’t reach {store}, the leader.', { client, store: nodeName(store) }),
     t('The link between them is cut. A client keeps trying for a while, and then gives up.'),
   );
 }
 
-export const pdCutOff = (world: World, client: NodeId): Told | null =>
+export const pdCutOff = (world: World, client: NodeId): Narration | null =>
   canTalk(world, client, pdNode(world))
     ? null
-    : telling(
+    : narrating(
         'blocked',
         'wait',
         outClaims(world, [client]),
       )(t('{client} can’t reach PD.', { client }));
 
 /** Adds the stores that the user has taken out after `since`, and says so if the work can continue without them. */
-export function despite(world: World, since: Micros, told: Told): Told {
+export function withFaultNote(world: World, since: Micros, narration: Narration): Narration {
   const faults = world.deeds.list
-    .filter((deed) => deed.at >= since && isFault(deed))
+    .filter((issued) => issued.at >= since && isFault(issued))
     .flatMap(({ command }) => faultOf(command) ?? []);
   const out = missingStores(world).filter((store) =>
     faults.some((fault) => hitsNode(fault, store)),
   );
-  if (out.length === 0) return told;
+  if (out.length === 0) return narration;
   // A majority is not enough for a Region that has lost its leader.
   const then =
-    troublesOf(world).vacant.length > 0
-      ? troubleSentence(world, out)
+    problemsOf(world).vacant.length > 0
+      ? missingVoterSentence(world, out)
       : t('{trouble}, but each step needs only a majority of the stores.', {
-          trouble: troubleWords(world, out),
+          trouble: missingVoterWords(world, out),
         });
-  return claiming({ ...told, then }, outClaims(world, out));
+  return withClaims({ ...narration, then }, outClaims(world, out));
 }
 
 /** A key whose leader failed before the transaction was done with it. */
-export interface Orphan {
+export interface OrphanedKey {
   readonly key: Bytes;
   readonly hasDied: boolean;
   readonly old: NodeId;
@@ -105,15 +108,15 @@ export interface Orphan {
 }
 
 /** A transaction, or a request that is about to begin one. */
-export interface Work {
+export interface TxnInProgress {
   readonly client: NodeId;
   readonly since: Micros;
   readonly keys: readonly Bytes[];
   readonly isTransfer: boolean;
-  readonly txn: Transaction | null;
+  readonly txn: TrackedTxn | null;
 }
 
-export function orphansOf(world: World, { keys, since, txn }: Work): Orphan[] {
+export function orphansOf(world: World, { keys, since, txn }: TxnInProgress): OrphanedKey[] {
   return keys.flatMap((key) => {
     const region = regionOfKey(world, key) ?? 0;
     const row = txn?.keys.find((each) => each.key === key);
@@ -121,7 +124,7 @@ export function orphansOf(world: World, { keys, since, txn }: Work): Orphan[] {
     const spans = termSpans(world, region).filter(
       ({ leaderFrom }) => (leaderFrom ?? Infinity) < end,
     );
-    const next = end === Infinity && isVacant(world, region) ? undefined : spans.pop();
+    const next = end === Infinity && isLeaderless(world, region) ? undefined : spans.pop();
     const { leader: old = null, leaderTo = null } = spans.at(-1) ?? {};
     const heir = next?.leader ? { store: next.leader, at: next.leaderFrom ?? 0 } : null;
     if (old === null || (heir !== null && heir.at <= since)) return [];
@@ -144,11 +147,11 @@ export function orphansOf(world: World, { keys, since, txn }: Work): Orphan[] {
   });
 }
 
-export const heirsOf = (orphans: readonly Orphan[]): NodeId[] =>
+export const successorsOf = (orphans: readonly OrphanedKey[]): NodeId[] =>
   [...new Set(orphans.flatMap(({ heir }) => heir?.store ?? []))].toSorted();
 
 /** Follows a transaction from the loss of a leader until it takes its next step. */
-export function leaderLost(world: World, work: Work): Told | null {
+export function leaderLost(world: World, work: TxnInProgress): Narration | null {
   const { client, txn, isTransfer } = work;
   const isDecided = txn !== null && txn.committedAt !== null;
   const orphans = orphansOf(world, work).filter(
@@ -166,14 +169,14 @@ export function leaderLost(world: World, work: Work): Told | null {
   const old = nodeNames([...new Set(orphans.map((each) => each.old))]);
   const areLocked = orphans.every(({ wasLocked }) => wasLocked);
   if (orphans.every(({ heir }) => heir !== null))
-    return telling(
+    return narrating(
       'resumed',
       'wait',
       claims,
     )(
       orphans.some((each) => each.heir?.store === each.old)
         ? t('{keys} {count, plural, one {has} other {have}} a leader again.', { keys, count })
-        : t('{stores} took over from {old}.', { stores: nodeNames(heirsOf(orphans)), old }),
+        : t('{stores} took over from {old}.', { stores: nodeNames(successorsOf(orphans)), old }),
       areLocked
         ? t(
             'The {count, plural, one {lock on {keys} is} other {locks on {keys} are}} still there. {client} only has to find the new leader.',
@@ -182,7 +185,7 @@ export function leaderLost(world: World, work: Work): Told | null {
         : t('{client} has to find the new leader, and ask again.', { client }),
     );
   if (isDecided && isSound(world))
-    return telling(
+    return narrating(
       'safe',
       'wait',
       claims,
@@ -196,7 +199,7 @@ export function leaderLost(world: World, work: Work): Told | null {
         { old },
       ),
     );
-  return telling(
+  return narrating(
     'key-leader-out',
     isDecided || orphans.some(({ key }) => key === txn?.primary) || !areLocked ? 'wait' : 'watch',
     claims,

@@ -3,38 +3,52 @@
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { t } from '../../../language/translate.ts';
 import { storeNode, type Micros, type RegionId } from '../../../tikv/ids.ts';
-import { leaderOf, storesOf, termSpans } from '../../topics/cluster/questions.ts';
+import { leaderOf, storesOf, termSpans } from '../../topics/cluster/selectors.ts';
 import { mapRegions, regionAt } from '../../topics/cluster/region-map.ts';
-import type { Deed } from '../../state/deeds.ts';
+import type { UserCommand } from '../../state/user-commands.ts';
 import { counted, nodeName } from '../../state/format.ts';
 import { isPaused, type OperatorState } from '../../state/pd.ts';
 import type { SplitMark } from '../../state/timeline.ts';
 import type { World } from '../../state/world.ts';
 import { replicaCount } from './faults.ts';
 import { moveStep, operatorsOf } from './moves.ts';
-import { despite, leaderAwaited } from './obstacles.ts';
-import { itemClaims, claiming, going, telling, type Claim, type Story, type Told } from './told.ts';
-import { isVacant, missingStores, outClaims, pdOut, regionClaims } from './troubles.ts';
+import { withFaultNote, leaderAwaited } from './obstacles.ts';
+import {
+  itemClaims,
+  withClaims,
+  ongoing,
+  narrating,
+  type Claim,
+  type Story,
+  type Narration,
+} from './narration.ts';
+import {
+  isLeaderless,
+  missingStores,
+  outClaims,
+  pdOutage,
+  regionClaims,
+} from './cluster-problems.ts';
 import { newestItem } from '../../state/activity.ts';
 
 /** PD and the leaders act within this time, if they act at all. */
-const PATIENCE: Micros = 3_000_000;
+const REACTION_TIME: Micros = 3_000_000;
 
 /** PD's balancer runs less often while it finds nothing to do. */
 const SPREADS_WITHIN: Micros = 6_000_000;
 
-export const isSplit = ({ command }: Deed): boolean =>
+export const isSplit = ({ command }: UserCommand): boolean =>
   (command.type === 'pd' && command.request.type === 'split-region') ||
   (command.type === 'admin' && command.request.type === 'split');
 
-const inLog = (region: RegionId, index: number): Told =>
-  telling('splitting', 'watch', [{ type: 'entry', region, index, savedBy: [] }])(
+const inLog = (region: RegionId, index: number): Narration =>
+  narrating('splitting', 'watch', [{ type: 'entry', region, index, savedBy: [] }])(
     t('The split is an entry in the log.'),
     t('It is copied like any write. Each store then divides its keys at the same place.'),
   );
 
 /** A restarted PD has forgotten its operator, but the command still says where to split. */
-function regionNamed(world: World, { at, command }: Deed): RegionId | undefined {
+function regionNamed(world: World, { at, command }: UserCommand): RegionId | undefined {
   if (command.type !== 'pd' || command.request.type !== 'split-region') return undefined;
   const {
     keys: [key],
@@ -47,53 +61,60 @@ function regionNamed(world: World, { at, command }: Deed): RegionId | undefined 
   return regionAt(mapRegions(world), boundOf(space ?? 'raw', key)) ?? undefined;
 }
 
-export function splitStory(world: World, at: Micros, deed: Deed): Story | null {
-  const { command } = deed;
+export function splitStory(world: World, at: Micros, issued: UserCommand): Story | null {
+  const { command } = issued;
   const { pd } = world;
   const order = [...pd.ended, ...operatorsOf(world)].find(
-    ({ createdAt, plan }) => createdAt >= deed.at && plan.kinds.includes('split'),
+    ({ createdAt, plan }) => createdAt >= issued.at && plan.kinds.includes('split'),
   );
   const region =
-    command.type === 'admin' ? command.region : (order?.plan.regionId ?? regionNamed(world, deed));
+    command.type === 'admin'
+      ? command.region
+      : (order?.plan.regionId ?? regionNamed(world, issued));
   if (region === undefined) return null;
-  const mark = world.timeline.splits.find((each) => each.at > deed.at && each.region === region);
-  if (mark !== undefined) return afterSplit(world, deed, mark);
-  const asked: Claim[] = [{ type: 'given', command: command.type, at: deed.at }];
-  if (isVacant(world, region))
-    return going(leaderAwaited(world, region, t('The split waits for a leader.')));
+  const mark = world.timeline.splits.find((each) => each.at > issued.at && each.region === region);
+  if (mark !== undefined) return afterSplit(world, issued, mark);
+  const commandClaims: Claim[] = [{ type: 'given', command: command.type, at: issued.at }];
+  if (isLeaderless(world, region))
+    return ongoing(leaderAwaited(world, region, t('The split waits for a leader.')));
   const leader = leaderOf(world, region);
   const earlier = world.timeline.splits.findLast((each) => each.region === region)?.index ?? 0;
   // A store reports the split a little after it has applied the entry.
   const entry = leader?.log.entries
     .filter(({ index }) => index >= leader.applied && index > earlier)
     .find(({ content }) => content.type === 'admin' && content.command === 'batch-split');
-  if (entry !== undefined) return going(despite(world, deed.at, inLog(region, entry.index)));
+  if (entry !== undefined)
+    return ongoing(withFaultNote(world, issued.at, inLog(region, entry.index)));
   const cut = world.deeds.list.findLast((each) => each.command.type === 'power-cut');
-  if (cut !== undefined && cut.action > deed.action) {
-    const told = telling('undone', 'rest', [
-      ...asked,
+  if (cut !== undefined && cut.action > issued.action) {
+    const narration = narrating('undone', 'rest', [
+      ...commandClaims,
       { type: 'given', command: 'power-cut', at: cut.at },
     ])(
       t('The split did not happen.'),
       t('The power failed before it was safe in the log. You can ask for it again.'),
     );
-    return { told, until: cut.at + 1 };
+    return { narration, until: cut.at + 1 };
   }
-  const isFresh = at - deed.at < PATIENCE;
+  const isFresh = at - issued.at < REACTION_TIME;
   if (order === undefined ? !isFresh : order.endedAt !== null && order.status !== 'SUCCESS')
     return null;
-  const told = telling(
+  const narration = narrating(
     'split-asked',
     isFresh ? 'watch' : 'wait',
-    asked,
+    commandClaims,
   )(
     t('The leader is asked to split its keys.'),
     t('It first needs a number for the new part from PD, the cluster’s planner.'),
   );
-  return going(despite(world, deed.at, told));
+  return ongoing(withFaultNote(world, issued.at, narration));
 }
 
-function afterSplit(world: World, deed: Deed, { made, region, at }: SplitMark): Story | null {
+function afterSplit(
+  world: World,
+  issued: UserCommand,
+  { made, region, at }: SplitMark,
+): Story | null {
   const parts = [made, region];
   if (parts.some((id) => world.regions[id] === undefined)) return null;
   const until =
@@ -105,18 +126,18 @@ function afterSplit(world: World, deed: Deed, { made, region, at }: SplitMark): 
     { type: 'event', event: 'splits', at },
   ];
   const counting = t('Now there are {number} Regions.', { number: counted(count) });
-  const done = (what: string): Told =>
-    telling(
+  const done = (what: string): Narration =>
+    narrating(
       'split',
       'rest',
       claims,
     )(what, t('A Region is a range of keys with its own log and elections. No key had to move.'));
-  if (count > 2 && until !== Infinity) return { told: done(counting), until };
+  if (count > 2 && until !== Infinity) return { narration: done(counting), until };
   const [left, right] = parts.map((id) => leaderOf(world, id)?.store);
   const orders = operatorsOf(world).filter(({ plan }) => parts.includes(plan.regionId));
   const move = orders.find(({ plan }) => plan.steps.every(({ type }) => type === 'TransferLeader'));
   // Show the same sentence from the split until PD has spread the two leaders, or has had time to.
-  const spreading = telling(
+  const spreading = narrating(
     'moving',
     'wait',
     claims,
@@ -124,29 +145,33 @@ function afterSplit(world: World, deed: Deed, { made, region, at }: SplitMark): 
     counting,
     t('Each needs a leader. PD, the planner, tries to spread the leaders over the stores.'),
   );
-  if (move !== undefined) return { told: spreading, until };
-  const vacant = parts.find((id) => isVacant(world, id));
-  if (vacant !== undefined)
+  if (move !== undefined) return { narration: spreading, until };
+  const leaderless = parts.find((id) => isLeaderless(world, id));
+  if (leaderless !== undefined)
     return {
-      told: leaderAwaited(world, vacant, t('The split is done, but a leader is missing.')),
+      narration: leaderAwaited(world, leaderless, t('The split is done, but a leader is missing.')),
       until,
     };
   const maySpread =
     left === right && storesOf(world).length > 1 && world.at - until < SPREADS_WITHIN;
   if (left === undefined || right === undefined || maySpread)
-    return { told: despite(world, deed.at, spreading), until };
+    return { narration: withFaultNote(world, issued.at, spreading), until };
   const what =
     left === right
       ? t('Two Regions, both led by {store}.', { store: nodeName(left) })
       : t('Two Regions, each with its own leader.');
-  const told = claiming(done(what), [
+  const narration = withClaims(done(what), [
     { type: 'leads', store: left, region: made },
     { type: 'leads', store: right, region },
   ]);
-  return { told, until };
+  return { narration, until };
 }
 
-export function joinStory(world: World, at: Micros, { command, at: since }: Deed): Story | null {
+export function joinStory(
+  world: World,
+  at: Micros,
+  { command, at: since }: UserCommand,
+): Story | null {
   if (command.type !== 'join' || world.nodes[command.node]?.kind !== 'store') return null;
   const { node } = command;
   const store = nodeName(node);
@@ -155,12 +180,12 @@ export function joinStory(world: World, at: Micros, { command, at: since }: Deed
   const fills = ({ plan }: OperatorState): boolean =>
     plan.steps.some((step) => step.type === 'AddLearner' && storeNode(step.toStore) === node);
   const isFilling = operatorsOf(world).some(fills);
-  const until = (world.pd.ended.findLast(fills)?.endedAt ?? since) + PATIENCE;
+  const until = (world.pd.ended.findLast(fills)?.endedAt ?? since) + REACTION_TIME;
   const step = moveStep(world, since);
-  if (step !== null) return going(step);
+  if (step !== null) return ongoing(step);
   if (isFilling || (count > 0 && at < until))
-    return going(
-      telling(
+    return ongoing(
+      narrating(
         'moving',
         isFilling ? 'watch' : 'wait',
         claims,
@@ -170,7 +195,7 @@ export function joinStory(world: World, at: Micros, { command, at: since }: Deed
       ),
     );
   if (count > 0) {
-    const told = telling('filled', 'rest', [
+    const narration = narrating('filled', 'rest', [
       ...claims,
       ...itemClaims(newestItem(world.history, 'replica-moves', (item) => item.at > since)),
     ])(
@@ -181,31 +206,34 @@ export function joinStory(world: World, at: Micros, { command, at: since }: Deed
       }),
       t('A new replica gets a snapshot first, and then a vote. Only then can an old one go.'),
     );
-    return { told, until };
+    return { narration, until };
   }
-  const tell = telling('joined', at < until ? 'wait' : 'rest', claims);
-  const outage = pdOut(world);
+  const narrateAs = narrating('joined', at < until ? 'wait' : 'rest', claims);
+  const outage = pdOutage(world);
   if (outage !== null)
-    return going(
-      claiming(
-        tell(t('{store} waits for PD.', { store }), t('Each store has to register with PD first.')),
+    return ongoing(
+      withClaims(
+        narrateAs(
+          t('{store} waits for PD.', { store }),
+          t('Each store has to register with PD first.'),
+        ),
         outage.claims,
       ),
     );
-  const told =
+  const narration =
     at < until
-      ? tell(
+      ? narrateAs(
           t('{store} starts out empty.', { store }),
           t('It reports to PD, the cluster’s planner, which decides whether to move data there.'),
         )
-      : tell(t('{store} stays empty for now.', { store }), emptyReason(world, at));
-  return { told, until };
+      : narrateAs(t('{store} stays empty for now.', { store }), emptyReason(world, at));
+  return { narration, until };
 }
 
 /** PD replaces a few replicas at a time, so the same sentence stays up through the gaps between them. */
-export function repairs(world: World, at: Micros, since: Micros): Told | null {
+export function narrateRepairs(world: World, at: Micros, since: Micros): Narration | null {
   const recent = world.pd.ended.filter(
-    ({ status, endedAt }) => status === 'SUCCESS' && at - (endedAt ?? 0) < PATIENCE,
+    ({ status, endedAt }) => status === 'SUCCESS' && at - (endedAt ?? 0) < REACTION_TIME,
   );
   const node = [...operatorsOf(world), ...recent]
     .flatMap(({ createdAt, plan: { reason } }) =>
@@ -213,7 +241,7 @@ export function repairs(world: World, at: Micros, since: Micros): Told | null {
     )
     .find((store) => missingStores(world).includes(store));
   if (node === undefined) return null;
-  return telling(
+  return narrating(
     'moving',
     'wait',
     outClaims(world, [node]),

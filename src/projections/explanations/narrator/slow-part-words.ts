@@ -7,9 +7,9 @@ import { listed, nameIn, nodeNames } from '../../state/format.ts';
 import { linkKey, type World } from '../../state/world.ts';
 import { nextLimits } from '../../topics/traffic/next-limits.ts';
 import { slowParts } from '../../topics/traffic/slow-parts.ts';
-import type { Words } from './told.ts';
+import type { Wording } from './narration.ts';
 
-export function slowedWords(world: World, faults: SlowParts): Words {
+export function slowedWords(world: World, faults: SlowParts): Wording {
   const { disks, links } = faults;
   return {
     what:

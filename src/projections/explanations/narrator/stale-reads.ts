@@ -7,20 +7,20 @@ import type { Operation } from '../../state/clients.ts';
 import { duration, nodeName, nodeNames, shown } from '../../state/format.ts';
 import { isVersion } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
-import { versionsOfKey } from '../../topics/transactions/key-home.ts';
+import { versionsOfKey } from '../../topics/transactions/key-lookup.ts';
 import { isStaleRead, notReadyStore, servedAloneBy } from '../../topics/transactions/staleness.ts';
-import { going, telling, type Story, type Told } from './told.ts';
+import { ongoing, narrating, type Story, type Narration } from './narration.ts';
 
 /** Returns null for a failure or a long wait, which the general request story covers. */
-export function staleReadStory(world: World, asked: Operation): Story | null {
-  const { client, request, outcome, startedAt, endedAt, readTs = Infinity } = asked;
+export function staleReadStory(world: World, clientOp: Operation): Story | null {
+  const { client, request, outcome, startedAt, endedAt, readTs = Infinity } = clientOp;
   if (!isStaleRead(request)) return null;
   if (endedAt === null) {
-    const told = underWay(world, asked);
-    return told && going(told);
+    const narration = underWay(world, clientOp);
+    return narration && ongoing(narration);
   }
   if (outcome?.status !== 'ok') return null;
-  const alone = servedAloneBy(asked);
+  const alone = servedAloneBy(clientOp);
   const time = duration(endedAt - startedAt);
   const changed = request.keys.find(
     (key) => Number(versionsOfKey(world, key)?.writes.find(isVersion)?.commitTs) > readTs,
@@ -36,26 +36,26 @@ export function staleReadStory(world: World, asked: Operation): Story | null {
     remark = t('{key} was written after that moment, so the read misses that write.', {
       key: shown(changed),
     });
-  const told = telling('answered', 'rest')(
+  const narration = narrating('answered', 'rest')(
     alone.length > 0
       ? t('The stale read needed only {stores}.', { stores: nodeNames(alone) })
       : t('The stale read fell back, and took {time}.', { time }),
-    paragraph([endedSentence(client, { ...asked, outcome }), remark]),
+    paragraph([endedSentence(client, { ...clientOp, outcome }), remark]),
   );
-  return { told, until: endedAt };
+  return { narration, until: endedAt };
 }
 
 const safeTsReason = (): string =>
   t('A replica has every commit up to its safe-ts, so it need not ask anyone.');
 
-function underWay(world: World, asked: Operation): Told | null {
-  const { client, waiting, tries = [] } = asked;
+function underWay(world: World, clientOp: Operation): Narration | null {
+  const { client, waiting, tries = [] } = clientOp;
   const last = tries.at(-1);
-  if (last === undefined || waiting !== null || silentNode(world, asked) !== null) return null;
-  const tell = telling('asking', 'watch');
-  const refusing = notReadyStore(asked);
+  if (last === undefined || waiting !== null || silentNode(world, clientOp) !== null) return null;
+  const narrateAs = narrating('asking', 'watch');
+  const refusing = notReadyStore(clientOp);
   if (refusing !== undefined && (last.store === refusing || !last.isStaleRead))
-    return tell(
+    return narrateAs(
       t('{store} is not ready for this read.', { store: nodeName(refusing) }),
       t(
         'Its safe-ts has not reached that moment, so {client} has to try the leader or another replica.',
@@ -66,8 +66,11 @@ function underWay(world: World, asked: Operation): Told | null {
     );
   const store = nodeName(last.store);
   if (last.type === 'get-store-safe-ts')
-    return tell(t('{client} asks {store} for its safe-ts.', { client, store }), safeTsReason());
+    return narrateAs(
+      t('{client} asks {store} for its safe-ts.', { client, store }),
+      safeTsReason(),
+    );
   return last.isStaleRead
-    ? tell(t('{client} asks {store} to answer alone.', { client, store }), safeTsReason())
+    ? narrateAs(t('{client} asks {store} to answer alone.', { client, store }), safeTsReason())
     : null;
 }

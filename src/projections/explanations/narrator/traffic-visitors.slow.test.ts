@@ -6,11 +6,14 @@ import { expect, test } from 'vitest';
 import { below, pick, newRng, type Rng } from '../../../base/rng.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
 import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
-import { trafficVisit, type TrafficVisit } from '../../../testing/harness/drivers/traffic-visit.ts';
+import {
+  trafficDriver,
+  type TrafficDriver,
+} from '../../../testing/harness/drivers/traffic-driver.ts';
 import { sampled } from '../../../testing/harness/whole-matrix.ts';
 import type { Load } from '../../../tikv/client/load.ts';
 import type { World } from '../../state/world.ts';
-import { storesOf } from '../../topics/cluster/questions.ts';
+import { storesOf } from '../../topics/cluster/selectors.ts';
 import { changedLoad } from '../../topics/traffic/changed-load.ts';
 import { trafficLoad } from '../../topics/traffic/loads.ts';
 import { FIRST_TRAFFIC } from '../../topics/traffic/traffic-cluster.ts';
@@ -48,11 +51,11 @@ function anyLine(world: World, rng: Rng): string {
 const HELPS_WITHIN = 25;
 
 async function takeStep(
-  { lab, told, watch }: TrafficVisit,
+  { lab, narration, watch }: TrafficDriver,
   line: string,
   story: string,
 ): Promise<void> {
-  const diagnosis = () => told().claims.find((claim) => 'limit' in claim);
+  const diagnosis = () => narration().claims.find((claim) => 'limit' in claim);
   const before = diagnosis();
   await runAll(lab, [line]);
   if (
@@ -71,14 +74,17 @@ async function takeStep(
   };
   await watch(HELPS_WITHIN, hasHelped);
   expect
-    .soft(hasHelped(), `${story}, from ${before.limit.type} at ${before.done} to “${told().then}”`)
+    .soft(
+      hasHelped(),
+      `${story}, from ${before.limit.type} at ${before.done} to “${narration().then}”`,
+    )
     .toBe(true);
 }
 
 test.each([...KNOWN_SEEDS, ...Array.from({ length: VISITORS }, (_, place) => FIRST_SEED + place)])(
   'visitor %i sees only what the journal confirms, and each remedy helps',
   async (seed) => {
-    const visit = await trafficVisit(seed);
+    const visit = await trafficDriver(seed);
     const { lab, step, watch, problems } = visit;
     const rng = newRng(seed, 'traffic visitor');
     const lines: string[] = [];

@@ -4,13 +4,13 @@
 import { expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
 import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
-import { textOf } from '../../../testing/harness/drivers/listener.ts';
-import { trafficVisit } from '../../../testing/harness/drivers/traffic-visit.ts';
+import { narrationText } from '../../../testing/harness/drivers/listener.ts';
+import { trafficDriver } from '../../../testing/harness/drivers/traffic-driver.ts';
 import { sampled } from '../../../testing/harness/whole-matrix.ts';
 import type { Bottleneck } from '../../state/bottleneck.ts';
 import { trafficLoad } from '../../topics/traffic/loads.ts';
 import { storyOf } from '../story/story.ts';
-import { leaderOf } from '../../topics/cluster/questions.ts';
+import { leaderOf } from '../../topics/cluster/selectors.ts';
 
 const SEEDS = Number(process.env['LOOM_SEEDS'] ?? sampled(2, 10));
 
@@ -24,9 +24,9 @@ const CLICKS = [
 test.each(Array.from({ length: SEEDS }, (_, place) => place + 1))(
   'four clicks lead to four steady headlines with seed %i',
   async (seed) => {
-    const { lab, step, told, watch, problems } = await trafficVisit(seed);
+    const { lab, step, narration, watch, problems } = await trafficDriver(seed);
     await watch(3 + (seed % 7) / 4);
-    expect(told().what).toBe('The cluster keeps up.');
+    expect(narration().what).toBe('The cluster keeps up.');
     for (const [label, what] of CLICKS) {
       expect(step()?.label).toBe(label);
       await runAll(lab, [must(step(), 'a step').line]);
@@ -131,7 +131,7 @@ test.each([
   [['load traffic 30/s for 2s', 4], /has stopped/, 'Start the traffic'],
   [[2, 'kill c1', 1, NEXT, 1], /has stopped. \/ c1 is down/, 'Start the traffic'],
 ])('%j is told as %s', async (clicks, words, label) => {
-  const { lab, step, watch, problems } = await trafficVisit(1);
+  const { lab, step, watch, problems } = await trafficDriver(1);
   const leader = must(leaderOf(lab.world, 1), 'a leader').store;
   const heard = [];
   for (const click of clicks)
@@ -140,14 +140,14 @@ test.each([
       await runAll(lab, [
         click === NEXT ? must(step(), 'a step').line : click.replace('LEADER', leader),
       ]);
-  expect(heard.map(textOf).join(' ')).toMatch(words);
+  expect(heard.map(narrationText).join(' ')).toMatch(words);
   expect(step()?.label ?? null).toEqual(label && expect.stringContaining(label));
   expect(lab.world.history.filter(({ type }) => type === 'load')).toEqual([]);
   expect(problems.slice(0, 3)).toEqual([]);
 });
 
 test('undo restores the earlier traffic', async () => {
-  const { lab } = await trafficVisit(1);
+  const { lab } = await trafficDriver(1);
   await runAll(lab, [MORE, 'wait 100ms', 'load stop', 'wait 100ms']);
   for (const rate of [100, 30, undefined]) {
     await runAll(lab, ['undo', 'wait 100ms']);
@@ -156,7 +156,7 @@ test('undo restores the earlier traffic', async () => {
 });
 
 test('the oracle rejects a wrong number, window or limit', async () => {
-  const { lab, watch, oracle } = await trafficVisit(1);
+  const { lab, watch, oracle } = await trafficDriver(1);
   await runAll(lab, ['wait 3s', MORE]);
   await watch(4);
   const { held } = must(lab.world.verdict, 'a verdict');

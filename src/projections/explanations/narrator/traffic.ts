@@ -4,36 +4,36 @@
 import { t } from '../../../language/translate.ts';
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
 import { newestItem } from '../../state/activity.ts';
-import type { Deed } from '../../state/deeds.ts';
+import type { UserCommand } from '../../state/user-commands.ts';
 import { nodeName } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
-import { isPaused } from '../../topics/cluster/questions.ts';
+import { isPaused } from '../../topics/cluster/selectors.ts';
 import { mapRegions } from '../../topics/cluster/region-map.ts';
-import { troubleSentence } from '../../topics/status/outage-words.ts';
+import { missingVoterSentence } from '../../topics/status/outage-words.ts';
 import { lastLeadership } from '../../topics/status/region-status.ts';
 import { bottleneckOf, currentVerdict, lastChange } from '../../topics/traffic/bottleneck.ts';
 import { trafficLoad, type TrafficLoad } from '../../topics/traffic/loads.ts';
 import type { BrokenInvariant } from '../events/activity-words.ts';
-import { diagnosis, sendingWords } from './bottlenecks.ts';
+import { narrateDiagnosis, sendingWords } from './bottlenecks.ts';
 import { faultStory } from './faults.ts';
 import { narrate, workStory } from './narrate.ts';
-import { headed, itemNews } from './news.ts';
+import { fitHeadline, narrateItem } from './activity-narration.ts';
 import { isSplit } from './regions.ts';
-import { telling, type Kind, type Told } from './told.ts';
-import { missingStores, outClaims, regionClaims, troublesOf } from './troubles.ts';
+import { narrating, type NarrationKind, type Narration } from './narration.ts';
+import { missingStores, outClaims, regionClaims, problemsOf } from './cluster-problems.ts';
 import { hasCuts } from '../../topics/cluster/reach.ts';
 import { faultOf } from '../../../sim/commands/all.ts';
 
-const ALARMS: readonly Kind[] = ['starting', 'broken', 'stopped', 'forced', 'data-lost'];
+const ALARMS: readonly NarrationKind[] = ['starting', 'broken', 'stopped', 'forced', 'data-lost'];
 
 /** Traffic runs at real speed, so other headlines stay up this long to be readable. */
-const STILL_NEWS: Micros = 4 * SECOND;
+const HEADLINE_TIME: Micros = 4 * SECOND;
 
 export function narrateTraffic(
   world: World,
   at: Micros,
   broken: readonly BrokenInvariant[] = [],
-): Told {
+): Narration {
   const usual = narrate(world, at, broken);
   if (ALARMS.includes(usual.kind)) return usual;
   const traffic = trafficLoad(world);
@@ -41,28 +41,29 @@ export function narrateTraffic(
   if (traffic === null) return stopped(world, last) ?? usual;
   const { client } = traffic;
   if (isPaused(world, client))
-    return telling(
+    return narrating(
       'traffic',
       'rest',
       outClaims(world, [client]),
-    )(troubleSentence(world, [client]), t('It sends no traffic until you resume it.'));
+    )(missingVoterSentence(world, [client]), t('It sends no traffic until you resume it.'));
   const work = last && !isSplit(last) ? workStory(world, at) : null;
-  const isOver = work?.told.pace === 'rest' && at >= restsFrom(world, work.until) + STILL_NEWS;
-  if (work !== null && !isOver) return work.told;
+  const isOver =
+    work?.narration.pace === 'rest' && at >= idleSince(world, work.until) + HEADLINE_TIME;
+  if (work !== null && !isOver) return work.narration;
   const verdict = currentVerdict(world);
   return (
     election(world) ??
-    news(world, at, last, usual) ??
-    (verdict && diagnosis(world, verdict, traffic.load)) ??
+    recentEvent(world, at, last, usual) ??
+    (verdict && narrateDiagnosis(world, verdict, traffic.load)) ??
     meanwhile(world, traffic, last)
   );
 }
 
 /** An open transaction's story has no end, so it counts as idle from its last response. */
-const restsFrom = (world: World, until: Micros): Micros =>
+const idleSince = (world: World, until: Micros): Micros =>
   until === Infinity ? (newestItem(world.history, 'single')?.at ?? 0) : until;
 
-function stopped(world: World, last: Deed | undefined): Told | null {
+function stopped(world: World, last: UserCommand | undefined): Narration | null {
   const { lastLoad, seconds } = world.traffic;
   if (!lastLoad || !last || Object.values(world.clients).some(({ load }) => load)) return null;
   const { client } = lastLoad;
@@ -71,40 +72,45 @@ function stopped(world: World, last: Deed | undefined): Told | null {
     command.type === 'load-stop' ||
     ('node' in command && command.node === client) ||
     last.at <= (seconds.findLast(({ wanted }) => wanted > 0)?.second ?? 0) * SECOND;
-  const ranLast = world.deeds.list.findLast((deed) => deed.command.type === 'load')?.command;
+  const ranLast = world.deeds.list.findLast((issued) => issued.command.type === 'load')?.command;
   if (!isAboutIt || (ranLast?.type === 'load' && ranLast.load.kind !== 'traffic')) return null;
   const out = world.nodes[client]?.status === 'up' ? [] : [client];
-  return telling('traffic', 'rest', [
+  return narrating('traffic', 'rest', [
     { type: 'traffic', ...bottleneckOf(world) },
     ...outClaims(world, out),
-  ])(t('The traffic has stopped.'), out.length > 0 ? troubleSentence(world, out) : null);
+  ])(t('The traffic has stopped.'), out.length > 0 ? missingVoterSentence(world, out) : null);
 }
 
 /** At real speed, an election ends before its steps could be read, so one sentence covers all of it. */
-function election(world: World): Told | null {
+function election(world: World): Narration | null {
   const missing = missingStores(world);
-  const vacant = troublesOf(world).vacant.flatMap(({ id }) =>
+  const leaderless = problemsOf(world).vacant.flatMap(({ id }) =>
     missing.includes(lastLeadership(world, id)?.store ?? '') ? id : [],
   );
-  if (vacant.length === 0) return null;
-  const { what, then } = headed(
-    troubleSentence(world, missing),
+  if (leaderless.length === 0) return null;
+  const { what, then } = fitHeadline(
+    missingVoterSentence(world, missing),
     t('Several stores are out.'),
     mapRegions(world).length > 1
       ? t('Requests for a Region without a leader wait for its election. The other Regions go on.')
       : t('All requests wait until the other stores have elected a leader.'),
   );
-  return telling('leader-out', 'wait', [
-    ...regionClaims(vacant, 'vacant'),
+  return narrating('leader-out', 'wait', [
+    ...regionClaims(leaderless, 'vacant'),
     ...outClaims(world, missing),
   ])(what, then);
 }
 
-function news(world: World, at: Micros, last: Deed | undefined, usual: Told): Told | null {
-  const since = Math.max(at - STILL_NEWS, last?.at ?? 0);
+function recentEvent(
+  world: World,
+  at: Micros,
+  last: UserCommand | undefined,
+  usual: Narration,
+): Narration | null {
+  const since = Math.max(at - HEADLINE_TIME, last?.at ?? 0);
   const split = world.timeline.splits.findLast((each) => each.byLoad && each.at > since);
   if (split !== undefined)
-    return telling(
+    return narrating(
       'split',
       'rest',
       regionClaims([split.made], 'split-off'),
@@ -114,62 +120,67 @@ function news(world: World, at: Micros, last: Deed | undefined, usual: Told): To
         'Its reads stayed above the threshold for ten seconds. Each part can now have a leader on a different store.',
       ),
     );
-  if (last === undefined || last.command.type === 'load' || last.at < at - STILL_NEWS) return null;
+  if (last === undefined || last.command.type === 'load' || last.at < at - HEADLINE_TIME)
+    return null;
   const refusal = newestItem(
     world.history,
     'single',
     (item) => item.topic === 'refusal' && item.at >= since,
   );
-  if (refusal !== undefined) return itemNews(world, refusal);
+  if (refusal !== undefined) return narrateItem(world, refusal);
   return usual.kind === 'news' && usual.claims.some(({ type }) => type === 'given')
     ? usual
     : afterFault(world, last);
 }
 
 /** PD's leader transfers after a repair are elections too, but are not worth reporting. */
-function afterFault(world: World, deed: Deed): Told | null {
-  const { command } = deed;
+function afterFault(world: World, issued: UserCommand): Narration | null {
+  const { command } = issued;
   if (
     (command.type === 'restart' || command.type === 'resume') &&
     world.nodes[command.node]?.kind === 'store' &&
     !missingStores(world).includes(command.node)
   )
-    return telling('back', 'rest', [{ type: 'node', node: command.node, is: 'up' }])(
+    return narrating('back', 'rest', [{ type: 'node', node: command.node, is: 'up' }])(
       t('{store} is back.', { store: nodeName(command.node) }),
       t('It first has to copy any writes that it missed.'),
     );
   if (faultOf(command)?.kind === 'cut' && !hasCuts(world))
-    return telling('back', 'rest', [{ type: 'given', command: command.type, at: deed.at }])(
+    return narrating('back', 'rest', [{ type: 'given', command: command.type, at: issued.at }])(
       t('The network is whole again.'),
     );
-  const told = faultStory(world, deed)?.told;
+  const narration = faultStory(world, issued)?.narration;
   // An election has not ended the outage while requests still go to the old leader.
   const limit = world.verdict?.held.limit;
   const isStuck = limit?.type === 'outage' && limit.silent.length > 0;
-  return told?.pace === 'rest' && !isStuck ? told : null;
+  return narration?.pace === 'rest' && !isStuck ? narration : null;
 }
 
 /** Describes what is happening until there is enough data for a diagnosis. */
-function meanwhile(world: World, { client, load }: TrafficLoad, last: Deed | undefined): Told {
-  const tell = telling('traffic', 'wait', [{ type: 'load', client }]);
+function meanwhile(
+  world: World,
+  { client, load }: TrafficLoad,
+  last: UserCommand | undefined,
+): Narration {
+  const narrateAs = narrating('traffic', 'wait', [{ type: 'load', client }]);
   const isJudged = (world.verdict?.last?.at ?? 0) > lastChange(world);
   if (last !== undefined && !isJudged) {
     const { command } = last;
     if (isSplit(last))
-      return tell(
+      return narrateAs(
         t('Each part gets its own leader.'),
         t(
           'A split makes Regions: ranges of keys that can be led by different stores. PD, the planner, tries to spread their leaders.',
         ),
       );
     if (command.type === 'join' && world.nodes[command.node]?.kind === 'store')
-      return tell(
+      return narrateAs(
         t('A new store starts out empty.'),
         t('It helps only once PD, the planner, has moved busy Regions there.'),
       );
-    const told = afterFault(world, last);
-    if (told !== null) return told;
+    const narration = afterFault(world, last);
+    if (narration !== null) return narration;
   }
   const { what, then } = sendingWords(load);
-  return tell(what, then);
+  return narrateAs(what, then);
 }

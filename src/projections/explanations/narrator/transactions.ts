@@ -3,37 +3,42 @@
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { movesMoney, primaryOf, stateFor } from '../../topics/bank/account-words.ts';
-import { operation } from '../../topics/cluster/questions.ts';
-import { currentStage, isIdle, type Stage } from '../../topics/transactions/stages.ts';
+import { operation } from '../../topics/cluster/selectors.ts';
+import { currentStage, isIdle, type TxnStage } from '../../topics/transactions/stages.ts';
 import type { Operation } from '../../state/clients.ts';
 import { nodeNames, shown } from '../../state/format.ts';
-import type { Transaction } from '../../state/mvcc.ts';
+import type { TrackedTxn } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
-import { regionOfKey } from '../../topics/transactions/key-home.ts';
-import { isTorn, keysEnded, lockedKeys, overAt } from '../../topics/transactions/transaction.ts';
+import { regionOfKey } from '../../topics/transactions/key-lookup.ts';
+import {
+  isTorn,
+  keysEnded,
+  lockedKeys,
+  finishedAt,
+} from '../../topics/transactions/transaction.ts';
 import { keysWord, tsWord } from '../../topics/transactions/txn-words.ts';
 import { asyncReason, leftBehind, misreadReason } from './dead-clients.ts';
-import { headed } from './news.ts';
+import { fitHeadline } from './activity-narration.ts';
 import {
   clientBlocked,
-  despite,
-  heirsOf,
+  withFaultNote,
+  successorsOf,
   leaderAwaited,
   leaderLost,
   orphansOf,
   pdCutOff,
-  type Work,
+  type TxnInProgress,
 } from './obstacles.ts';
-import { claiming, telling, type Claim, type Story, type Told } from './told.ts';
-import { isSound, isVacant, pdOut } from './troubles.ts';
-import { isLeft } from '../../topics/transactions/left-behind.ts';
+import { withClaims, narrating, type Claim, type Story, type Narration } from './narration.ts';
+import { isSound, isLeaderless, pdOutage } from './cluster-problems.ts';
+import { hasLeftLocks } from '../../topics/transactions/left-behind.ts';
 import { conflictReason } from '../../topics/transactions/conflict-words.ts';
 import { isFault } from './faults.ts';
 import { heldCommit } from './held-commits.ts';
 import { deadlocked, lockWait } from './lock-waits.ts';
 
-interface Begun extends Work {
-  readonly txn: Transaction;
+interface StartedTxn extends TxnInProgress {
+  readonly txn: TrackedTxn;
   /** The client's open request, if any. While there is one, the transaction is not waiting for the user. */
   readonly asked: Operation | undefined;
 }
@@ -41,7 +46,7 @@ interface Begun extends Work {
 /** A client removes its last locks in the background and leaves no record if it gives up. After this long, assume that it has. */
 const CLEANUP: Micros = 20_000_000;
 
-export function txnStory(world: World, at: Micros, txn: Transaction): Story {
+export function txnStory(world: World, at: Micros, txn: TrackedTxn): Story {
   const { client, startTs, begunAt, endedAt, move } = txn;
   const last = operation(world, txn.lastOp);
   const keys = move
@@ -49,19 +54,24 @@ export function txnStory(world: World, at: Micros, txn: Transaction): Story {
     : [...new Set([...txn.buffer.map(([key]) => key), ...txn.keys.map(({ key }) => key)])];
   const asked = last?.endedAt === null ? last : undefined;
   const since = last?.startedAt ?? begunAt;
-  const work: Begun = { client, since, keys, isTransfer: movesMoney(world, txn), txn, asked };
+  const work: StartedTxn = { client, since, keys, isTransfer: movesMoney(world, txn), txn, asked };
   const isCleaning =
     endedAt !== null &&
     txn.phase !== 'undetermined' &&
-    overAt(txn) === null &&
+    finishedAt(txn) === null &&
     at < endedAt + CLEANUP;
-  const isDead = isLeft(world, txn);
+  const isDead = hasLeftLocks(world, txn);
   const isBusy = !isDead && !txn.heldAt && (asked !== undefined || isCleaning);
-  let told = isTorn(txn) ? torn(txn) : isDead ? leftBehind(world, at, txn) : step(world, work);
-  if (txn.heldAt) told = leaderLostWhileHeld(world, work) ?? heldCommit(world, at, txn);
-  else if (!isBusy) told = { ...told, pace: 'rest' };
-  else if (told.pace === 'rest') told = { ...told, pace: 'watch' };
-  else told = hindered(world, work, asked?.waiting ? { ...told, pace: 'wait' } : told);
+  let narration = isTorn(txn) ? torn(txn) : isDead ? leftBehind(world, at, txn) : step(world, work);
+  if (txn.heldAt) narration = leaderLostWhileHeld(world, work) ?? heldCommit(world, at, txn);
+  else if (!isBusy) narration = { ...narration, pace: 'rest' };
+  else if (narration.pace === 'rest') narration = { ...narration, pace: 'watch' };
+  else
+    narration = withBlocker(
+      world,
+      work,
+      asked?.waiting ? { ...narration, pace: 'wait' } : narration,
+    );
   const claims = keys.map((key): Claim => {
     const row = txn.keys.find((each) => each.key === key);
     return {
@@ -72,42 +82,45 @@ export function txnStory(world: World, at: Micros, txn: Transaction): Story {
     };
   });
   claims.push({ type: 'txn', startTs, is: txn.committedAt === null ? 'undecided' : 'committed' });
-  const words = headed(
-    told.what,
+  const words = fitHeadline(
+    narration.what,
     t('{client} ran a transaction.', { client }),
-    misreadReason(world, txn) ?? told.then,
+    misreadReason(world, txn) ?? narration.then,
   );
   const idleSince = isDead
     ? (world.nodes[client]?.since ?? 0) + 1
-    : (overAt(txn) ?? last?.endedAt ?? lastStepAt(world));
-  return { told: claiming({ ...told, ...words }, claims), until: isBusy ? Infinity : idleSince };
+    : (finishedAt(txn) ?? last?.endedAt ?? lastStepAt(world));
+  return {
+    narration: withClaims({ ...narration, ...words }, claims),
+    until: isBusy ? Infinity : idleSince,
+  };
 }
 
-const lastStepAt = ({ deeds }: World): Micros =>
-  deeds.list.findLast((deed) => !isFault(deed))?.at ?? 0;
+const lastStepAt = ({ deeds: actions }: World): Micros =>
+  actions.list.findLast((issued) => !isFault(issued))?.at ?? 0;
 
-function leaderLostWhileHeld(world: World, work: Work): Told | null {
+function leaderLostWhileHeld(world: World, work: TxnInProgress): Narration | null {
   const last = world.deeds.list.at(-1);
-  const told = last && isFault(last) ? leaderLost(world, { ...work, since: last.at }) : null;
-  return told && { ...told, pace: told.kind === 'resumed' ? 'rest' : 'wait' };
+  const narration = last && isFault(last) ? leaderLost(world, { ...work, since: last.at }) : null;
+  return narration && { ...narration, pace: narration.kind === 'resumed' ? 'rest' : 'wait' };
 }
 
 /** Narrates a request that has no timestamp yet. */
-export function beginning(world: World, { client, request, startedAt }: Operation): Told {
+export function narrateBegin(world: World, { client, request, startedAt }: Operation): Narration {
   const isTransfer = request.type === 'move';
-  const work: Work = {
+  const work: TxnInProgress = {
     client,
     since: startedAt,
     keys: isTransfer ? [request.from, request.to] : [],
     isTransfer,
     txn: null,
   };
-  return hindered(world, work, opening(work, isTransfer && request.pessimistic === true));
+  return withBlocker(world, work, opening(work, isTransfer && request.pessimistic === true));
 }
 
-const opening = ({ client, keys, isTransfer }: Work, locksFirst: boolean): Told =>
+const opening = ({ client, keys, isTransfer }: TxnInProgress, locksFirst: boolean): Narration =>
   isTransfer
-    ? telling('reading', 'watch')(
+    ? narrating('reading', 'watch')(
         locksFirst
           ? t('First, {client} locks both accounts.', { client })
           : t('First, {client} reads both balances.', { client }),
@@ -115,14 +128,14 @@ const opening = ({ client, keys, isTransfer }: Work, locksFirst: boolean): Told 
           keys: keysWord(keys),
         }),
       )
-    : telling('reading', 'watch')(
+    : narrating('reading', 'watch')(
         t('{client} begins a transaction.', { client }),
         t('It asks PD for a timestamp, which fixes its place among all the others.'),
       );
 
-function hindered(world: World, work: Work, told: Told): Told {
+function withBlocker(world: World, work: TxnInProgress, narration: Narration): Narration {
   const { client, keys, txn, since } = work;
-  const outage = pdOut(world) ?? pdCutOff(world, client);
+  const outage = pdOutage(world) ?? pdCutOff(world, client);
   if (
     outage !== null &&
     (txn === null || txn.phase === 'open' || (txn.path === '2pc' && txn.commitTs === null))
@@ -134,8 +147,8 @@ function hindered(world: World, work: Work, told: Told): Told {
   }
   if (txn?.waits && txn.move === null) {
     const region = regionOfKey(world, txn.waits.key) ?? 0;
-    if (isVacant(world, region)) return leaderAwaited(world, region, told.what);
-    return clientBlocked(world, client, [region]) ?? told;
+    if (isLeaderless(world, region)) return leaderAwaited(world, region, narration.what);
+    return clientBlocked(world, client, [region]) ?? narration;
   }
   const pending = keys.filter(
     (key) => !txn?.keys.some((row) => row.key === key && row.end !== null),
@@ -146,19 +159,19 @@ function hindered(world: World, work: Work, told: Told): Told {
       client,
       pending.map((key) => regionOfKey(world, key)),
     ) ?? leaderLost(world, work);
-  return obstacle ?? unhindered(world, since, told);
+  return obstacle ?? withHarmlessFaults(world, since, narration);
 }
 
-function unhindered(world: World, since: Micros, told: Told): Told {
-  const outage = pdOut(world);
-  if (outage === null) return despite(world, since, told);
+function withHarmlessFaults(world: World, since: Micros, narration: Narration): Narration {
+  const outage = pdOutage(world);
+  if (outage === null) return withFaultNote(world, since, narration);
   const then = paragraph([outage.what, t('The transaction got its timestamp before that.')]);
-  return claiming({ ...told, then }, outage.claims);
+  return withClaims({ ...narration, then }, outage.claims);
 }
 
-function torn(txn: Transaction): Told {
+function torn(txn: TrackedTxn): Narration {
   const committed = keysEnded(txn, 'committed');
-  return telling('torn', 'rest')(
+  return narrating('torn', 'rest')(
     t('Only part of {txn} took effect.', { txn: txn.name }),
     t(
       '{keys} {count, plural, one {is} other {are}} committed without the rest of {txn}. With every rule on, all its keys would end the same way.',
@@ -167,7 +180,7 @@ function torn(txn: Transaction): Told {
   );
 }
 
-function step(world: World, work: Begun): Told {
+function step(world: World, work: StartedTxn): Narration {
   const { txn, client, isTransfer } = work;
   const { name } = txn;
   const primary = primaryOf(txn);
@@ -189,7 +202,7 @@ function step(world: World, work: Begun): Told {
     case 'waiting':
       return lockWait(world, txn);
     case 'committed':
-      return telling('committed', 'watch')(
+      return narrating('committed', 'watch')(
         t('It is committed. {keys} {count, plural, one {is} other {are}} still locked.', {
           keys,
           count,
@@ -205,7 +218,7 @@ function step(world: World, work: Begun): Told {
     case 'deadlocked':
       return deadlocked(world, txn);
     case 'undetermined':
-      return telling('unknown', 'rest')(
+      return narrating('unknown', 'rest')(
         t('{client} cannot know whether {txn} is committed.', { client, txn: name }),
         ifAsync ??
           t(
@@ -220,11 +233,11 @@ function step(world: World, work: Begun): Told {
   }
 }
 
-function opened(world: World, txn: Transaction): Told {
-  const tell = telling('open', 'watch');
+function opened(world: World, txn: TrackedTxn): Narration {
+  const narrateAs = narrating('open', 'watch');
   const { name } = txn;
   if (txn.buffer.length > 0)
-    return tell(
+    return narrateAs(
       t('{txn} will write {keys} when it commits.', {
         txn: name,
         keys: keysWord(txn.buffer.map(([key]) => key)),
@@ -232,16 +245,16 @@ function opened(world: World, txn: Transaction): Told {
       t('Until then, only {client} knows the new values.', { client: txn.client }),
     );
   if (lockedKeys(txn).length > 0)
-    return tell(
+    return narrateAs(
       t('{txn} holds the lock on {keys}.', { txn: name, keys: keysWord(lockedKeys(txn)) }),
       t('Other writers have to wait until it ends.'),
     );
   return snapshot(world, txn, [...new Set(txn.reads.map(({ key }) => key))]);
 }
 
-function snapshot(world: World, txn: Transaction, read: Stage['keys']): Told {
+function snapshot(world: World, txn: TrackedTxn, read: TxnStage['keys']): Narration {
   const { name } = txn;
-  return telling('open', 'watch')(
+  return narrating('open', 'watch')(
     read.length > 0
       ? t('{client} reads {keys}.', { client: txn.client, keys: keysWord(read) })
       : t('{client} began transaction {txn}.', { client: txn.client, txn: name }),
@@ -253,9 +266,9 @@ function snapshot(world: World, txn: Transaction, read: Stage['keys']): Told {
 }
 
 /** Narrates a stage before the commit point. */
-function inStage(world: World, work: Begun, stage: Stage): Told {
+function inStage(world: World, work: StartedTxn, stage: TxnStage): Narration {
   const { txn, client, isTransfer } = work;
-  const tell = telling('locking', 'watch');
+  const narrateAs = narrating('locking', 'watch');
   const keys = keysWord(stage.keys);
   const locks = t('{client} locks {keys}.', { client, keys });
   switch (stage.kind) {
@@ -264,11 +277,11 @@ function inStage(world: World, work: Begun, stage: Stage): Told {
     case 'lock':
       return txn.move
         ? opening(work, true)
-        : tell(locks, t('Other writers have to wait until it ends.'));
+        : narrateAs(locks, t('Other writers have to wait until it ends.'));
     case 'rollback':
       return undone(world, { ...work, asked: undefined });
     case 'one-phase':
-      return tell(
+      return narrateAs(
         t('{client} commits {keys} in one phase.', { client, keys }),
         t(
           'That works if all its keys are in one Region, because one log entry can then commit them together.',
@@ -276,14 +289,14 @@ function inStage(world: World, work: Begun, stage: Stage): Told {
       );
     case 'prewrite':
       if (txn.pessimistic)
-        return tell(
+        return narrateAs(
           t('{client} prewrites {keys}.', { client, keys }),
           t(
             'Until now, its locks only kept other writers out. The prewrite adds the new values to them.',
           ),
         );
-      if (stage.decides) return tell(locks, asyncReason());
-      return tell(
+      if (stage.decides) return narrateAs(locks, asyncReason());
+      return narrateAs(
         locks,
         stage.keys.length === 1
           ? t('A transaction writes in two steps: it locks the key, and then it commits.')
@@ -296,7 +309,7 @@ function inStage(world: World, work: Begun, stage: Stage): Told {
     case 'finish': {
       const locked = lockedKeys(txn).toSorted();
       const count = locked.length;
-      return telling('locked', 'watch')(
+      return narrating('locked', 'watch')(
         count === 2
           ? t('Both keys are locked.')
           : t('{keys} {count, plural, one {is} other {are}} locked.', {
@@ -313,7 +326,7 @@ function inStage(world: World, work: Begun, stage: Stage): Told {
 }
 
 /** Says whose lock a request outside any transaction has run into. */
-export function lockMet(world: World, { op, client }: Operation): string | null {
+export function lockEncounterWords(world: World, { op, client }: Operation): string | null {
   for (const { met, name: txn } of world.transactions.list.toReversed()) {
     const key = met.findLast((each) => each.op === op)?.key;
     if (key !== undefined)
@@ -325,7 +338,7 @@ export function lockMet(world: World, { op, client }: Operation): string | null 
   return null;
 }
 
-function undone(world: World, { txn, client, asked }: Begun): Told {
+function undone(world: World, { txn, client, asked }: StartedTxn): Narration {
   const { conflict, startTs } = txn;
   const { name } = txn;
   const claims: Claim[] =
@@ -344,7 +357,7 @@ function undone(world: World, { txn, client, asked }: Begun): Told {
       conflictCommitTs: conflict.commitTs ?? 0,
     });
   if (asked !== undefined)
-    return telling(
+    return narrating(
       'starting-over',
       'watch',
       claims,
@@ -356,12 +369,12 @@ function undone(world: World, { txn, client, asked }: Begun): Told {
       why,
     );
   return conflict !== null && txn.phase === 'failed'
-    ? telling(
+    ? narrating(
         'undone',
         'rest',
         claims,
       )(t('{txn} fails with a conflict on {key}.', { txn: name, key: shown(conflict.key) }), why)
-    : telling('undone', 'rest')(
+    : narrating('undone', 'rest')(
         t('{txn} is rolled back.', { txn: name }),
         txn.buffer.length === 0
           ? t('It had written nothing.')
@@ -369,7 +382,7 @@ function undone(world: World, { txn, client, asked }: Begun): Told {
       );
 }
 
-function finished(world: World, work: Begun): Told {
+function finished(world: World, work: StartedTxn): Narration {
   const { txn, client, isTransfer, since } = work;
   const { startTs, commitTs, buffer } = txn;
   // The user does not know the name of a transaction that was issued all at once.
@@ -386,31 +399,36 @@ function finished(world: World, work: Begun): Told {
           key: shown(key),
           value: shown(value),
         });
-  const tell = telling(
+  const narrateAs = narrating(
     'finished',
     'rest',
     isBalanced ? [{ type: 'txn', startTs, is: 'balanced' }] : [],
   );
   if (buffer.length === 0)
-    return tell(
+    return narrateAs(
       what,
       commitTs === null
         ? t('It wrote nothing, so it had nothing to check, and needed no commit timestamp.')
         : t('It only locked keys, so their values stay as they were.'),
     );
-  if (commitTs === null) return tell(what);
+  if (commitTs === null) return narrateAs(what);
   const orphans = orphansOf(world, work);
-  const heirs = heirsOf(
+  const successors = successorsOf(
     orphans.filter(({ wasLocked, heir, old }) => wasLocked && heir?.store !== old),
   );
   const helper = txn.met.findLast(({ status }) => status === 'committed')?.client;
-  if (heirs.length > 0)
-    return claiming(
-      tell(
+  if (successors.length > 0)
+    return withClaims(
+      narrateAs(
         what,
         t(
           '{count, plural, one {{stores} had the lock too. It became the leader} other {{stores} had the locks too. They became the leaders}}, and {client} finished the {isTransfer, select, true {transfer} other {transaction}} there.',
-          { stores: nodeNames(heirs), count: heirs.length, client: helper ?? client, isTransfer },
+          {
+            stores: nodeNames(successors),
+            count: successors.length,
+            client: helper ?? client,
+            isTransfer,
+          },
         ),
       ),
       orphans.flatMap(({ claims }) => claims),
@@ -419,6 +437,6 @@ function finished(world: World, work: Begun): Told {
     'It took effect at one moment, timestamp {commitTs}. Transactions that begin later see it, and older snapshots do not.',
     { commitTs: tsWord(world, commitTs) },
   );
-  const told = tell(what, isSound(world) ? then : null);
-  return isByHand ? told : unhindered(world, since, told);
+  const narration = narrateAs(what, isSound(world) ? then : null);
+  return isByHand ? narration : withHarmlessFaults(world, since, narration);
 }

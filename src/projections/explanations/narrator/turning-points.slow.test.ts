@@ -4,15 +4,19 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
-import { printWish } from '../../../lab/commands/print-wish.ts';
+import { printTry } from '../../../lab/commands/print-try-request.ts';
 import { actionAround } from '../../../sim/mark.ts';
-import { listener, textOf, type Heard } from '../../../testing/harness/drivers/listener.ts';
+import {
+  listener,
+  narrationText,
+  type TimedNarration,
+} from '../../../testing/harness/drivers/listener.ts';
 import { sampled } from '../../../testing/harness/whole-matrix.ts';
 import { headlineLinks } from '../actions/headline-links.ts';
 import { nextStep } from '../actions/next-step.ts';
 import { storyOf } from '../story/story.ts';
 import { narrate } from './narrate.ts';
-import type { Claim } from './told.ts';
+import type { Claim } from './narration.ts';
 
 const SEEDS = Number(process.env['LOOM_SEEDS'] ?? sampled(2, 8));
 const NEXT = 'next';
@@ -24,14 +28,14 @@ const WHILE_READ = 20_000;
 /** A click is the offered step, or console lines separated by semicolons. The user pauses after each one. */
 async function visit(seed: number, clicks: readonly string[]) {
   const { lab, hear, problems, oracle } = await listener(seed);
-  const heard: Heard[] = [];
-  const told = () => narrate(lab.world, lab.conductor.now);
+  const heard: TimedNarration[] = [];
+  const narration = () => narrate(lab.world, lab.conductor.now);
   const offered = (): string => {
-    const step = must(nextStep(lab.world, told()), `a step after “${told().what}”`);
-    return 'wish' in step ? printWish(step.wish) : printCommand(step.command);
+    const step = must(nextStep(lab.world, narration()), `a step after “${narration().what}”`);
+    return 'request' in step ? printTry(step.request) : printCommand(step.command);
   };
   for (const click of clicks) {
-    if (click === IF_EMPTY && told().kind !== 'joined') continue;
+    if (click === IF_EMPTY && narration().kind !== 'joined') continue;
     const from = lab.conductor.commands.length;
     heard.push(...(await hear(click.startsWith(NEXT) ? [offered()] : click.split('; '))));
     const { commands } = lab.conductor;
@@ -40,19 +44,20 @@ async function visit(seed: number, clicks: readonly string[]) {
   }
   expect(problems.slice(0, 3)).toEqual([]);
   const rows = (claims: readonly Claim[]): string =>
-    storyOf(lab.world, { told: claims })
+    storyOf(lab.world, { claims: claims })
       .map(({ text }) => text)
       .join(' ');
   return {
     readable: heard
       .filter(({ at }, i) => (heard[i + 1]?.at ?? Infinity) - at >= WHILE_READ)
-      .map(textOf)
+      .map(narrationText)
       .join(' '),
-    ending: textOf(heard.at(-1)),
+    ending: narrationText(heard.at(-1)),
     story: rows([]),
-    beside: rows(told().claims),
-    figure: headlineLinks(lab.world, told()).figure?.name,
-    check: (claims: readonly Claim[]) => oracle.check({ ...told(), claims }, lab.conductor.now),
+    beside: rows(narration().claims),
+    figure: headlineLinks(lab.world, narration()).figure?.name,
+    check: (claims: readonly Claim[]) =>
+      oracle.check({ ...narration(), claims }, lab.conductor.now),
   };
 }
 
@@ -170,11 +175,11 @@ test('the oracle rejects turning points that did not happen', async () => {
 
 test.each(['tie', 'cut', 'reader', 'snapshot', 'abandon'])(
   'try %s changes nothing without a majority',
-  async (wish) => {
+  async (request) => {
     const { lab, hear } = await listener(2);
     await hear(['kill s1', 'kill s2']);
     const { length } = lab.conductor.commands;
-    expect(await lab.run(`try ${wish}`)).toMatchObject({ ok: false, kind: 'cannot-try' });
+    expect(await lab.run(`try ${request}`)).toMatchObject({ ok: false, kind: 'cannot-try' });
     expect(lab.conductor.commands).toHaveLength(length);
   },
 );

@@ -4,11 +4,11 @@ import { paragraph, t } from '../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { duration } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
-import { outcomeOf } from '../../topics/clients/operation-words.ts';
+import { operationSentence } from '../../topics/clients/operation-words.ts';
 import { requestWords } from '../../topics/clients/request-words.ts';
-import { busyOperations, hasWorkPending } from '../../topics/clients/standing.ts';
+import { busyOperations, hasWorkPending } from '../../topics/clients/client-status.ts';
 import { clientBlocked, pdCutOff } from './obstacles.ts';
-import { forced, pdOut, stopped } from './troubles.ts';
+import { narrateForced, pdOutage, narrateStopped } from './cluster-problems.ts';
 
 function clientWords(world: World, client: NodeId): string[] {
   const [first] = busyOperations(world, client);
@@ -19,15 +19,15 @@ function clientWords(world: World, client: NodeId): string[] {
   const obstacle = clientBlocked(world, client, [first.region]) ?? pdCutOff(world, client);
   return [
     t('{client} asked to {operation}.', { client, operation: requestWords(first.request) }),
-    obstacle?.what ?? outcomeOf(world, first.op) ?? '',
+    obstacle?.what ?? operationSentence(world, first.op) ?? '',
   ];
 }
 
 export const unsettledWords = (world: World): string =>
   paragraph([
     ...Object.keys(world.clients).flatMap((client) => clientWords(world, client)),
-    ...[stopped(world) ?? forced(world), pdOut(world)].flatMap((told) =>
-      [told?.what ?? [], told?.then ?? []].flat(),
+    ...[narrateStopped(world) ?? narrateForced(world), pdOutage(world)].flatMap((narration) =>
+      [narration?.what ?? [], narration?.then ?? []].flat(),
     ),
   ]);
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
-import { firstVisit } from '../../../testing/harness/drivers/visitor.ts';
+import { firstVisit } from '../../../testing/harness/drivers/new-user.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { narrate } from '../narrator/narrate.ts';
 import { storyOf } from './story.ts';
@@ -51,7 +51,9 @@ test('each click is one action, and no setup is among them', async () => {
   `);
   expect(rows.filter(({ own }) => own.length > 0)).toEqual(actions);
   expect(rows.some(({ kind }) => kind === 'setup')).toBe(true);
-  const staged = storyOf(lab.world, { voiceAt: () => ({ actor: 'lesson', isRuleSecret: false }) });
+  const staged = storyOf(lab.world, {
+    perspectiveAt: () => ({ actor: 'lesson', isRuleSecret: false }),
+  });
   expect(staged.filter(({ own, text }) => own.length > 0 || text.includes('You'))).toEqual([]);
 });
 
@@ -65,7 +67,7 @@ test('a row names its own record, and an outcome waits until the headline has mo
   const records: JournalRecord[] = [];
   const lab = await labOf(7, {}, (more) => void records.push(...more));
   const shown = () =>
-    storyOf(lab.world, { told: narrate(lab.world, lab.conductor.now).claims }).map(
+    storyOf(lab.world, { claims: narrate(lab.world, lab.conductor.now).claims }).map(
       ({ record }) => records[record ?? -1]?.event.type,
     );
   await runAll(lab, ['wait 3s', 'get a', 'wait 1s']);

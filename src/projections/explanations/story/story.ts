@@ -1,24 +1,29 @@
 // Builds the story of a run: one row for each action, however many commands it took, and one for each outcome.
 
 import { paragraph, t } from '../../../language/translate.ts';
-import { isVisitorsCommand, type Command } from '../../../sim/command.ts';
-import { askedIn } from '../../../sim/recording.ts';
+import { isUserIssuable, type Command } from '../../../sim/command.ts';
+import { mainCommandsOf } from '../../../sim/recording.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
 import type { ActivityItem } from '../../state/activity.ts';
 import { counted, shown } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 import { firstFew, requestWords } from '../../topics/clients/request-words.ts';
-import { brokenWords } from '../../topics/rules/broken-words.ts';
+import { violationHeading } from '../../topics/rules/violation-words.ts';
 import { asSentence } from '../../topics/wording/line.ts';
-import { actorSubject, OWN_VOICE, type Voice, type VoiceAt } from '../../topics/wording/voice.ts';
-import { itemText, type BrokenInvariant } from '../events/activity-words.ts';
-import type { Claim } from '../narrator/told.ts';
 import {
-  askerName,
-  operationOfDeed,
+  actorSubject,
+  AS_USER,
+  type Perspective,
+  type PerspectiveAt,
+} from '../../topics/wording/perspective.ts';
+import { itemText, type BrokenInvariant } from '../events/activity-words.ts';
+import type { Claim } from '../narrator/narration.ts';
+import {
+  requesterName,
+  operationOfCommand,
   stepAround,
-  stepWords,
+  txnStepWords,
 } from '../../topics/clients/step-requests.ts';
 
 export interface StoryRow {
@@ -35,13 +40,13 @@ export interface StoryRow {
 
 export interface StoryOptions {
   readonly broken?: readonly BrokenInvariant[];
-  readonly voiceAt?: VoiceAt;
+  readonly perspectiveAt?: PerspectiveAt;
   /** The current headline's claims. An outcome gets a row only once the headline has moved on. */
-  readonly told?: readonly Claim[];
+  readonly claims?: readonly Claim[];
 }
 
 /** One command of an action. A request has no item, because the activity lists only its answer. */
-interface Step {
+interface ActionCommand {
   readonly at: Micros;
   readonly record: number;
   readonly action: number;
@@ -54,20 +59,22 @@ const OUTCOME = { kind: 'outcome', own: [], op: null } as const;
 
 /** The newest row comes first. */
 export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
-  const { broken = [], voiceAt = () => OWN_VOICE, told = [] } = options;
-  const steps: Step[] = world.deeds.list.filter(({ command }) => command.type === 'request');
+  const { broken = [], perspectiveAt = () => AS_USER, claims = [] } = options;
+  const steps: ActionCommand[] = world.deeds.list.filter(
+    ({ command }) => command.type === 'request',
+  );
   const rows = broken
-    .filter(({ at }) => !told.some((claim) => claim.type === 'violation' && claim.at === at))
+    .filter(({ at }) => !claims.some((claim) => claim.type === 'violation' && claim.at === at))
     .map(({ name, at, record }): StoryRow => {
-      return { ...OUTCOME, at, record, text: asSentence(brokenWords(name)) };
+      return { ...OUTCOME, at, record, text: asSentence(violationHeading(name)) };
     });
   for (const item of world.history) {
     const { at, record, action } = item;
     const event = item.type === 'single' ? item.single : item;
-    const isTold = told.some(
+    const isInHeadline = claims.some(
       (claim) => claim.type === 'event' && claim.event === event.type && claim.at === at,
     );
-    if (event.type === 'command' && isVisitorsCommand(event.given.command))
+    if (event.type === 'command' && isUserIssuable(event.given.command))
       steps.push({ at, record, action, command: event.given.command, op: null, item });
     else if (item.type === 'traffic') {
       // A traffic count has no record of its own, so Why explains the slowest request of its last second.
@@ -75,15 +82,19 @@ export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
         world.traffic.seconds.findLast(({ second }) => (second + 1) * SECOND === at)?.slowest ??
         null;
       rows.push({ ...OUTCOME, at, record: op === null ? null : record, op, text: itemText(item) });
-    } else if (!isTold) {
+    } else if (!isInHeadline) {
       const kind = event.type === 'setup' ? 'setup' : 'outcome';
-      rows.push({ ...OUTCOME, kind, at, record, text: itemText(item, voiceAt(at)) });
+      rows.push({ ...OUTCOME, kind, at, record, text: itemText(item, perspectiveAt(at)) });
     }
   }
   steps.sort((a, b) => a.record - b.record);
   for (const action of new Set(steps.map((step) => step.action)))
     rows.push(
-      ...actionRow(world, askedIn(steps.filter((step) => step.action === action)), voiceAt),
+      ...actionRow(
+        world,
+        mainCommandsOf(steps.filter((step) => step.action === action)),
+        perspectiveAt,
+      ),
     );
   rows.sort((a, b) => b.at - a.at || (b.record ?? world.records) - (a.record ?? world.records));
   const isUnseen = betweenEarlyCuts(world, steps[0]?.record ?? Infinity);
@@ -113,31 +124,35 @@ function withJoinedSetup(rows: readonly StoryRow[]): StoryRow[] {
   return joined;
 }
 
-function actionRow(world: World, steps: readonly Step[], voiceAt: VoiceAt): StoryRow[] {
+function actionRow(
+  world: World,
+  steps: readonly ActionCommand[],
+  perspectiveAt: PerspectiveAt,
+): StoryRow[] {
   const [first] = steps;
   if (first === undefined) return [];
   const { at, record, op } = first;
-  const voice = voiceAt(at, first.command);
-  const own = voice.actor === 'you' ? steps.map(({ command }) => command) : [];
+  const perspective = perspectiveAt(at, first.command);
+  const own = perspective.actor === 'you' ? steps.map(({ command }) => command) : [];
   const step = stepAround(world, op);
-  const asked =
-    step || first.command.type === 'continue-commit' ? operationOfDeed(world, first) : null;
+  const clientOp =
+    step || first.command.type === 'continue-commit' ? operationOfCommand(world, first) : null;
   const text =
-    asked === null
-      ? actionText(steps, voice)
+    clientOp === null
+      ? actionText(steps, perspective)
       : t('{actor} had {txn} {operation}.', {
-          actor: actorSubject(voice.actor),
-          txn: askerName(world, asked),
-          operation: step === null ? t('continue its commit') : stepWords(step),
+          actor: actorSubject(perspective.actor),
+          txn: requesterName(world, clientOp),
+          operation: step === null ? t('continue its commit') : txnStepWords(step),
         });
-  return [{ kind: 'action', at, record, op: asked?.op ?? op, own, text }];
+  return [{ kind: 'action', at, record, op: clientOp?.op ?? op, own, text }];
 }
 
 /** A row shows at most this many sentences, and a count of the rest. */
-const SENTENCES = 2;
+const MAX_SENTENCES = 2;
 
-function actionText(steps: readonly Step[], voice: Voice): string {
-  const actor = actorSubject(voice.actor);
+function actionText(steps: readonly ActionCommand[], perspective: Perspective): string {
+  const actor = actorSubject(perspective.actor);
   const requests = steps.flatMap(({ command }) =>
     command.type === 'request' ? [command.request] : [],
   );
@@ -147,7 +162,7 @@ function actionText(steps: readonly Step[], voice: Voice): string {
     steps.every(({ command }) => command.type === 'join' && command.node.startsWith('s'))
   )
     return t('{actor} added {number} stores.', { actor, number: counted(steps.length) });
-  const sentenceOf = ({ command, item }: Step): string => {
+  const sentenceOf = ({ command, item }: ActionCommand): string => {
     // The text for these requests refers to the client's own transaction.
     if (
       command.type === 'request' &&
@@ -163,12 +178,12 @@ function actionText(steps: readonly Step[], voice: Voice): string {
     if (item === undefined) return requestsText(actor, requests);
     return command.type === 'campaign' && count > 1
       ? t('{actor} started {count} elections at once.', { actor, count })
-      : itemText(item, voice);
+      : itemText(item, perspective);
   };
   const sentences = [...new Set(steps.map(sentenceOf))];
-  const more = sentences.length - SENTENCES;
+  const more = sentences.length - MAX_SENTENCES;
   return paragraph([
-    ...sentences.slice(0, SENTENCES),
+    ...sentences.slice(0, MAX_SENTENCES),
     more > 0 ? t('({more, number} more)', { more }) : null,
   ]);
 }

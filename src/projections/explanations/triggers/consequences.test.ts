@@ -5,7 +5,7 @@ import type { JournalRecord } from '../../../sim/record.ts';
 import { Consequences } from './consequences.ts';
 import { foldRecord } from '../../fold/fold.ts';
 import { listRecord, newEventList } from '../events/event-list.ts';
-import type { Line } from '../../topics/wording/line.ts';
+import type { ListLine } from '../../topics/wording/line.ts';
 import { newWorld } from '../../state/world.ts';
 import { lineOfRecord, triggeredBy, triggerOf } from './triggers.ts';
 import { RecordNumbers } from './record-numbers.ts';
@@ -29,7 +29,7 @@ async function stand() {
 }
 
 /** Summarizes a line as its glyph and its nodes, as in `vote-yes s1`. */
-const factsOf = ({ glyph, nodes }: Line) => [glyph, ...nodes].join(' ');
+const factsOf = ({ glyph, nodes }: ListLine) => [glyph, ...nodes].join(' ');
 
 /** Returns the command's own line and the lines that followed within a short time, polling periodically. */
 async function caused(line: string): Promise<{ own: string | null; then: string[] }> {

@@ -3,19 +3,19 @@
 
 import type { Micros } from '../../../tikv/ids.ts';
 import { causeNumber, lineOfRecord, type EventIndex } from './triggers.ts';
-import type { Line } from '../../topics/wording/line.ts';
+import type { ListLine } from '../../topics/wording/line.ts';
 
 /** The maximum number of lines to collect, besides the command's own. */
-const MOST = 3;
+const MAX_LINES = 3;
 /** The search's limits: a number of records, and virtual time after the command. */
-const AHEAD = 6000;
-const WITHIN: Micros = 10_000_000;
+const MAX_RECORDS = 6000;
+const MAX_TIME: Micros = 10_000_000;
 
 export class Consequences {
   /** The line of the command itself or of the client request that it started, or null if there is none. */
-  own: Line | null = null;
+  own: ListLine | null = null;
   /** The lines that followed from the command, oldest first. */
-  readonly lines: Line[] = [];
+  readonly lines: ListLine[] = [];
   /** Whether the search has ended. */
   done = false;
   readonly #first: number;
@@ -30,8 +30,8 @@ export class Consequences {
   }
 
   /** Scans the records that arrived since the last call, and returns true if it found a line. */
-  look(told: EventIndex): boolean {
-    const { kept } = told;
+  look(index: EventIndex): boolean {
+    const { kept } = index;
     const before = this.lines.length + (this.own === null ? 0 : 1);
     const first = kept[0]?.n ?? 0;
     if (this.#next < first) this.done = true;
@@ -40,11 +40,11 @@ export class Consequences {
       if (record === undefined) break;
       this.#next += 1;
       this.#began ??= record.at;
-      const cause = causeNumber(told, record);
+      const cause = causeNumber(index, record);
       const follows = cause !== null && this.#reached.has(cause);
-      if (follows || record.n === this.#first) this.#take(told, record.n);
-      const late = record.at - this.#began > WITHIN || this.#next - this.#first > AHEAD;
-      if (late || this.lines.length === MOST) this.done = true;
+      if (follows || record.n === this.#first) this.#take(index, record.n);
+      const late = record.at - this.#began > MAX_TIME || this.#next - this.#first > MAX_RECORDS;
+      if (late || this.lines.length === MAX_LINES) this.done = true;
     }
     return this.lines.length + (this.own === null ? 0 : 1) > before;
   }

@@ -6,11 +6,11 @@ import type { JournalRecord } from '../../../sim/record.ts';
 import { triggerOf, triggeredBy, lineOfRecord, type EventIndex } from './triggers.ts';
 import { foldRecord } from '../../fold/fold.ts';
 import { listRecord, newEventList } from '../events/event-list.ts';
-import { lineText, type Glyph, type Line } from '../../topics/wording/line.ts';
+import { lineText, type Glyph, type ListLine } from '../../topics/wording/line.ts';
 import { newWorld } from '../../state/world.ts';
 import { RecordNumbers } from './record-numbers.ts';
 
-async function toldOf(): Promise<EventIndex> {
+async function indexEvents(): Promise<EventIndex> {
   const kept: JournalRecord[] = [];
   const numbers = new RecordNumbers();
   const world = newWorld();
@@ -36,13 +36,13 @@ async function toldOf(): Promise<EventIndex> {
 }
 
 describe('cause and effect between lines', async () => {
-  const told = await toldOf();
+  const told = await indexEvents();
   const line = (glyph: Glyph) =>
     must(
       told.lines.find((each) => each.glyph === glyph),
       glyph,
     );
-  const glyphs = (lines: readonly Line[]) => lines.map(({ glyph }) => glyph);
+  const glyphs = (lines: readonly ListLine[]) => lines.map(({ glyph }) => glyph);
 
   test('a candidacy leads to the votes, the votes to the leader, the leader to its first entry', () => {
     const effects = glyphs(triggeredBy(told, line('vote-asked')));

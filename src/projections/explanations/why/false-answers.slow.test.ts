@@ -3,7 +3,7 @@
 
 // @ci
 import { expect, test } from 'vitest';
-import type { Claim } from './answer/claims.ts';
+import type { WhyClaim } from './answer/claims.ts';
 import type { WhySubject } from './answer/subject.ts';
 import { why } from './why.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -13,9 +13,9 @@ import {
   flawsOfAsserted,
   PD_DUE_WITHIN,
 } from '../../../testing/harness/oracles/why-oracle.ts';
-import { Truth } from '../../../testing/harness/oracles/why-oracle-truth.ts';
+import { GroundTruth } from '../../../testing/harness/oracles/why-oracle-truth.ts';
 import { flawsOfTrace } from '../../../testing/harness/oracles/why-oracle-waits.ts';
-import { askedOf } from '../../../lab/why-asked.ts';
+import { queryOf } from '../../../lab/explain/why-context.ts';
 import { unclaimedIn } from '../../../testing/harness/oracles/why-oracle-roles.ts';
 
 const STILL = {
@@ -32,10 +32,10 @@ async function asking(subject: WhySubject, lines: readonly string[]) {
   const lab = await labOf(3, { settings: STILL }, (more) => void records.push(...more));
   await runAll(lab, [...LED_BY_S1, ...lines]);
   const { now } = lab.conductor;
-  const truth = new Truth().follow(records);
-  const answer = why(askedOf(lab.world, lab.journal, now), subject);
+  const truth = new GroundTruth().follow(records);
+  const answer = why(queryOf(lab.world, lab.journal, now), subject);
   expect(flawsOf(subject, answer, truth, now)).toEqual([]);
-  const flaws = (claims: readonly Claim[], blamed: readonly number[] = []): string =>
+  const flaws = (claims: readonly WhyClaim[], blamed: readonly number[] = []): string =>
     flawsOfAsserted(subject, { claims, blamed }, truth, now).join('\n');
   const op = (number: number) => truth.operations.get(number)!;
   const startOf = (name: string): number =>

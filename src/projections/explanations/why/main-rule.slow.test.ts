@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import type { Lab } from '../../../lab/lab.ts';
-import { askedOf } from '../../../lab/why-asked.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
+import { queryOf } from '../../../lab/explain/why-context.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { plainSpaces, whyOf } from '../../../testing/harness/drivers/why-of.ts';
 import { subjectsOf, whyRun } from '../../../testing/harness/drivers/why-runs.ts';
 import { decisionsIn } from '../../topics/rules/decisions.ts';
-import { momentWords, reasonSentence } from './answer/brief.ts';
+import { momentWords, reasonSentence } from './answer/summary.ts';
 import { why, type WhyAnswer } from './why.ts';
 
-async function after(lines: string, seed = 7): Promise<Lab> {
+async function after(lines: string, seed = 7): Promise<ClusterLab> {
   const lab = await labOf(seed);
   const setup =
     'wait 400ms; set-timer r1 s1 1100ms s2 1900ms s3 1900ms; wait 3s; begin; put ann 90; put bob 90; put zoe 90; commit; wait 1s';
@@ -126,7 +126,7 @@ test.each([3, 133, 100_019])(
   async (seed) => {
     const headings = new Set<string>();
     for await (const { lab, isOver } of whyRun(seed)) {
-      const asked = askedOf(lab.world, lab.journal, lab.conductor.now);
+      const asked = queryOf(lab.world, lab.journal, lab.conductor.now);
       const subjects = subjectsOf(lab, isOver ? 0 : lab.conductor.now).map(
         ([, subject]) => subject,
       );

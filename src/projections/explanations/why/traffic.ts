@@ -1,34 +1,35 @@
 // Explains why the running loads are slow: their bottleneck, where their time goes, and the commands responsible.
 
 import { t } from '../../../language/translate.ts';
-import type { Limit } from '../../state/bottleneck.ts';
-import { instantAt, lastCommand, type Asked } from '../../topics/journal/search.ts';
+import type { RateLimit } from '../../state/bottleneck.ts';
+import { instantAt, lastCommand, type Query } from '../../topics/journal/search.ts';
 import { bottleneckOf, currentVerdict } from '../../topics/traffic/bottleneck.ts';
 import { trafficLoad } from '../../topics/traffic/loads.ts';
 import { breakdownOf } from '../../topics/traffic/wait-breakdown.ts';
-import { withoutStop } from '../../topics/wording/line.ts';
-import { diagnosis, diagnosisAlone } from '../narrator/bottlenecks.ts';
-import { reasonOf } from './answer/brief.ts';
+import { withoutPeriod } from '../../topics/wording/line.ts';
+import { narrateDiagnosis, narrateBottleneck } from '../narrator/bottlenecks.ts';
+import { reasonOf } from './answer/summary.ts';
 import { answer, type Cause } from './answer/cause.ts';
-import { explain, type Explanation } from './blame/explanation.ts';
+import { explainTopic, type Explanation } from './blame/explanation.ts';
 import {
   commandCause,
-  diskTroubles,
-  linkTroubles,
+  diskFaults,
+  linkFaults,
   outages,
   SLOW_DISK,
-  standingFaults,
+  activeLinkFaults,
 } from './causes/obstacles.ts';
 
-export function whyTraffic(asked: Asked): Explanation {
-  const { world } = asked;
+export function whyTraffic(query: Query): Explanation {
+  const { world } = query;
   const fresh = bottleneckOf(world);
   // The answer must agree with the headline that it explains, which changes more slowly than the measurement.
   const verdict = currentVerdict(world);
   const load = trafficLoad(world)?.load;
   const shown = verdict && load ? verdict.held : fresh;
   const { limit } = shown;
-  const words = verdict && load ? diagnosis(world, verdict, load) : diagnosisAlone(world, fresh);
+  const words =
+    verdict && load ? narrateDiagnosis(world, verdict, load) : narrateBottleneck(world, fresh);
   const { waits } = fresh.waits.length > 0 ? fresh : shown;
   const headline =
     words?.what ??
@@ -36,9 +37,9 @@ export function whyTraffic(asked: Asked): Explanation {
       ? t('No load of raw keys is running.')
       : t('Loom is still measuring. Let time run for a few seconds.'));
   const question = t('Where does the time go?');
-  const { brief, ...rest } = explain(asked, {
+  const { brief, ...rest } = explainTopic(query, {
     question,
-    answer: answer(null, '', () => causesOf(asked, limit)),
+    answer: answer(null, '', () => causesOf(query, limit)),
   });
   const { root } = brief.reason;
   return {
@@ -48,7 +49,7 @@ export function whyTraffic(asked: Asked): Explanation {
       reason:
         root.kind === 'command'
           ? { ...reasonOf(root), lead: headline, isLeadEnough: true }
-          : reasonOf({ kind: 'none', clause: withoutStop(headline) }),
+          : reasonOf({ kind: 'none', clause: withoutPeriod(headline) }),
       trace: null,
       breakdown: limit.type === 'stopped' ? [] : breakdownOf(waits),
       remarks: words?.then ? [words.then] : [],
@@ -59,8 +60,8 @@ export function whyTraffic(asked: Asked): Explanation {
   };
 }
 
-function causesOf(asked: Asked, limit: Limit): Cause[] {
-  const { world } = asked;
+function causesOf(query: Query, limit: RateLimit): Cause[] {
+  const { world } = query;
   const now = instantAt(world.at);
   switch (limit.type) {
     case 'stopped':
@@ -70,23 +71,26 @@ function causesOf(asked: Asked, limit: Limit): Cause[] {
     case 'unexplained':
       return [];
     case 'outage':
-      return Object.keys(world.replicas).flatMap((store) => outages(asked, store, now));
+      return Object.keys(world.replicas).flatMap((store) => outages(query, store, now));
     case 'slowed':
       return [
-        ...limit.disks.flatMap((store) => diskTroubles(asked, store, now, SLOW_DISK)),
+        ...limit.disks.flatMap((store) => diskFaults(query, store, now, SLOW_DISK)),
         ...limit.links
           .flatMap(([a, b]) => [
             { from: a, to: b },
             { from: b, to: a },
           ])
-          .flatMap((way) => [...linkTroubles(asked, way, now), ...standingFaults(asked, way)]),
+          .flatMap((direction) => [
+            ...linkFaults(query, direction, now),
+            ...activeLinkFaults(query, direction),
+          ]),
       ];
     default:
       return Object.values(world.clients).flatMap(({ node, load }) =>
         load === null
           ? []
           : commandCause(
-              lastCommand(asked, world.at, (each) => each.type === 'load' && each.client === node),
+              lastCommand(query, world.at, (each) => each.type === 'load' && each.client === node),
             ),
       );
   }

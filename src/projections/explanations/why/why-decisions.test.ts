@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import type { Lab } from '../../../lab/lab.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { whyOf } from '../../../testing/harness/drivers/why-of.ts';
 import { ALL_RULES } from '../../../tikv/node/all-rules.ts';
 import type { Decision } from '../../topics/rules/decision.ts';
-import { ruleAlone } from '../../topics/rules/decisions.ts';
+import { ruleStatus } from '../../topics/rules/decisions.ts';
 import { sourceWords } from '../../topics/rules/source-words.ts';
 
-const run = (lab: Lab, lines: string): Promise<void> => runAll(lab, lines.split('; '));
+const run = (lab: ClusterLab, lines: string): Promise<void> => runAll(lab, lines.split('; '));
 
 /** S1 leads, and the accounts ann and bob exist. */
-async function after(lines: string): Promise<Lab> {
+async function after(lines: string): Promise<ClusterLab> {
   const lab = await labOf();
   await run(
     lab,
@@ -19,16 +19,17 @@ async function after(lines: string): Promise<Lab> {
   return lab;
 }
 
-const lastEvent = (lab: Lab, type: string): string => `event ${lab.journal.ofType(type).at(-1)?.n}`;
+const lastEvent = (lab: ClusterLab, type: string): string =>
+  `event ${lab.journal.ofType(type).at(-1)?.n}`;
 
-async function decisionsOn(lab: Lab, subject: string): Promise<Decision[]> {
+async function decisionsOn(lab: ClusterLab, subject: string): Promise<Decision[]> {
   const { reasons } = await whyOf(lab, `why ${subject}`);
   return reasons.flatMap(({ decision }) => decision ?? []);
 }
 
 /** Each answer must begin with this decision, and have its values. */
 async function expectFirst(
-  lab: Lab,
+  lab: ClusterLab,
   subjects: readonly string[],
   wanted: Partial<Decision>,
 ): Promise<void> {
@@ -189,7 +190,7 @@ test('`rules` knows every rule, its source, and what has taken its place', async
   expect(await answerTo('rules raft/commit-quorum')).toContain('copies > 1');
   expect(await answerTo('mutate txn/lock-expired on')).toContain('cannot be switched off');
   const old = { world: lab.world, records: lab.journal, firstEdition: 2 };
-  expect(ruleAlone(old, 'client/bound-retries').override).toEqual({ type: 'edition', edition: 2 });
+  expect(ruleStatus(old, 'client/bound-retries').override).toEqual({ type: 'edition', edition: 2 });
 });
 
 test('without a leader, `why leader` suggests a store that is running', async () => {

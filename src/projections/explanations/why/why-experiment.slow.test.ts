@@ -5,16 +5,16 @@
 import { expect, test } from 'vitest';
 import { below, newRng, pick } from '../../../base/rng.ts';
 import { nodeName } from '../../state/format.ts';
-import { BRIEF_STEPS_MAX } from './blame/brief-steps.ts';
-import { reasonSentence } from './answer/brief.ts';
+import { SUMMARY_STEPS_MAX } from './blame/summary-steps.ts';
+import { reasonSentence } from './answer/summary.ts';
 import type { WhySubject } from './answer/subject.ts';
 import { why, whyText } from './why.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { JournalFacts } from '../../../testing/harness/oracles/journal-facts.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { blamedIn } from '../../../testing/harness/oracles/why-oracle.ts';
-import { Truth, type Operation } from '../../../testing/harness/oracles/why-oracle-truth.ts';
-import { askedOf } from '../../../lab/why-asked.ts';
+import { GroundTruth, type OracleOp } from '../../../testing/harness/oracles/why-oracle-truth.ts';
+import { queryOf } from '../../../lab/explain/why-context.ts';
 import { sampled } from '../../../testing/harness/whole-matrix.ts';
 
 const RUNS = Number(process.env['LOOM_WHY_RUNS'] ?? sampled(4, 20));
@@ -25,10 +25,10 @@ const RARE = process.env['LOOM_WHY_RUNS']
   : [42, 47, 57, 61, 76, 86, 124, 127, 243, 20_061, 20_090, 20_097, 21_036];
 
 /** Region 1 has all the keys in use. `spare` has no replica at all, and `stranger` leads another Region only. */
-type Cast = Record<'leader' | 'follower' | 'bystander' | 'others' | 'spare' | 'stranger', string>;
+type Actors = Record<'leader' | 'follower' | 'bystander' | 'others' | 'spare' | 'stranger', string>;
 
 /** Each fault, and the line that ends it. */
-const HARMFUL: ((cast: Cast) => [fault: string, end?: string])[] = [
+const HARMFUL: ((actors: Actors) => [fault: string, end?: string])[] = [
   ({ leader }) => [`kill ${leader}`],
   ({ leader }) => [`kill ${leader}`, `restart ${leader}`],
   ({ leader }) => [`destroy ${leader}`],
@@ -66,7 +66,7 @@ const stops = (store: string): Harmless[] =>
   );
 
 /** A run draws from two different kinds. The first leaves a majority only among five replicas. */
-const HARMLESS: ((cast: Cast) => Harmless[])[] = [
+const HARMLESS: ((actors: Actors) => Harmless[])[] = [
   ({ bystander, leader }) => [...stops(bystander), during(`cut ${bystander} ${leader}`)],
   ({ spare }) => stops(spare),
   ({ stranger }) => stops(stranger),
@@ -111,20 +111,20 @@ async function prepare(seed: number, replicas: number, hasPrevote: boolean) {
   const leader = facts.leader(1) ?? '';
   const others = facts.holders(1).filter((store) => store !== leader);
   const [follower = '', bystander = ''] = seed % 3 === 0 ? others : others.toReversed();
-  const cast = { leader, follower, bystander, others: others.join(), spare, stranger };
-  return { lab, records, cast };
+  const actors = { leader, follower, bystander, others: others.join(), spare, stranger };
+  return { lab, records, cast: actors };
 }
 
 /** Fault 0 is the harmful one. The fault that is left out still lets its time pass. */
 async function play(seed: number, leftOut: number | null) {
   const rng = newRng(seed, 'why');
   const replicas = pick(rng, [3, 5, 5]);
-  const { lab, records, cast } = await prepare(seed, replicas, below(rng, 3) > 0);
+  const { lab, records, cast: actors } = await prepare(seed, replicas, below(rng, 3) > 0);
   const kinds = HARMLESS.slice(replicas === 5 ? 0 : 1);
   // Half of the runs that can spare a follower lose one.
   const places = [below(rng, 2) * below(rng, kinds.length), below(rng, kinds.length - 1)];
-  const harmless = places.map((place) => pick(rng, kinds.splice(place, 1)[0]!(cast)));
-  const [line, end] = HARMFUL[seed % HARMFUL.length]!(cast);
+  const harmless = places.map((place) => pick(rng, kinds.splice(place, 1)[0]!(actors)));
+  const [line, end] = HARMFUL[seed % HARMFUL.length]!(actors);
   const commands: number[][] = [[], [], []];
   const give = async (fault: number, lines: readonly string[]) => {
     for (const each of lines.filter((one) => fault !== leftOut || one.startsWith('wait'))) {
@@ -149,13 +149,13 @@ async function play(seed: number, leftOut: number | null) {
   await give(0, end === undefined ? [] : [end]);
   // Over a lossy link an operation does end, and two runs that were both cut short would look equally long.
   await lab.run(line.startsWith('loss') ? ENDED.replace('60s', '300s') : ENDED);
-  const truth = new Truth().follow(records);
+  const truth = new GroundTruth().follow(records);
   // A fault does hold up an operation that is still open.
   if ([...truth.operations.values()].every(({ to }) => to < Infinity)) await giveHarmless('after');
   await runAll(lab, ['wait 3s']);
   const lines = [line, ...harmless.map((fault) => fault.lines[0])];
   const ops = [...truth.operations.values()].filter((op) => op.from >= from);
-  const isOk = ({ op }: Operation) =>
+  const isOk = ({ op }: OracleOp) =>
     truth
       .all('client/op-ended')
       .some(({ event }) => event.op === op && event.outcome.status === 'ok');
@@ -209,7 +209,7 @@ test('an answer names the fault that made the difference, and none that made no 
     const replays = [await play(seed, 0), await play(seed, 1), await play(seed, 2)];
     const { lab, lines, commands } = run;
     for (const [subject, differenceTo] of subjectsOf(run)) {
-      const answer = why(askedOf(lab.world, lab.journal, lab.conductor.now), subject);
+      const answer = why(queryOf(lab.world, lab.journal, lab.conductor.now), subject);
       const { reason, steps } = answer.brief;
       const [harm, ...rest] = replays.map(differenceTo);
       const isNamed = (fault: number) => blamedIn(answer).some((n) => commands[fault]?.includes(n));
@@ -225,7 +225,7 @@ test('an answer names the fault that made the difference, and none that made no 
           !answer.chain.some(({ n }) => n === commands[0]?.[0]) &&
           'lacks it in the chain',
         ...rest.map((each, i) => each === 'none' && isNamed(i + 1) && `blames ${lines[i + 1]}`),
-        (steps.length === 0 || steps.length > BRIEF_STEPS_MAX) && 'has too many steps, or none',
+        (steps.length === 0 || steps.length > SUMMARY_STEPS_MAX) && 'has too many steps, or none',
       ].filter((flaw) => flaw !== false);
       if (flaws.length > 0)
         wrong.push(`Seed ${seed} (${lines.join('; ')}) ${flaws.join(', ')}:\n${whyText(answer)}`);

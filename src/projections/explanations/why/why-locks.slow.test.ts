@@ -2,19 +2,19 @@
 // must help, and without a plausible but innocent bystander, which must not.
 
 import { describe, expect, test } from 'vitest';
-import { startInMemory } from '../../../lab/in-memory.ts';
-import { askedOf } from '../../../lab/why-asked.ts';
+import { startInMemory } from '../../../lab/in-memory/in-memory.ts';
+import { queryOf } from '../../../lab/explain/why-context.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { plainSpaces } from '../../../testing/harness/drivers/why-of.ts';
-import { Truth } from '../../../testing/harness/oracles/why-oracle-truth.ts';
+import { GroundTruth } from '../../../testing/harness/oracles/why-oracle-truth.ts';
 import { flawsOf } from '../../../testing/harness/oracles/why-oracle.ts';
 import { NEWEST_EDITION } from '../../../tikv/editions.ts';
 import { seconds } from '../../state/format.ts';
 import { lengthOf } from '../../topics/trace/spans.ts';
-import { operation } from '../../topics/cluster/questions.ts';
+import { operation } from '../../topics/cluster/selectors.ts';
 import { partsOf } from '../../topics/trace/parts.ts';
-import { reasonSentence } from './answer/brief.ts';
+import { reasonSentence } from './answer/summary.ts';
 import { why, whyText } from './why.ts';
 
 const LED_BY_S1 = 'wait 400ms; set-timer r1 s1 1000ms s2 1900ms s3 1900ms; wait 2s';
@@ -44,11 +44,11 @@ async function play({ edition, settings = {}, script, op: wanted }: Run, leftOut
     lab,
     lines.filter((line) => !leftOut.split('; ').includes(line)),
   );
-  const truth = new Truth().follow(records);
+  const truth = new GroundTruth().follow(records);
   const op = wanted ?? truth.all('command/given').findLast(({ event }) => event.op)?.event.op ?? 0;
   const { now } = lab.conductor;
   const subject = { type: 'operation', op } as const;
-  const answer = why(askedOf(lab.world, lab.journal, now), subject);
+  const answer = why(queryOf(lab.world, lab.journal, now), subject);
   const { startedAt = 0, endedAt, outcome } = operation(lab.world, op) ?? {};
   return {
     answer,

@@ -5,7 +5,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { reasonSentence } from './answer/brief.ts';
+import { reasonSentence } from './answer/summary.ts';
 import { why } from './why.ts';
 import {
   flawsOf,
@@ -13,7 +13,7 @@ import {
   isForecast,
   PD_DUE_WITHIN,
 } from '../../../testing/harness/oracles/why-oracle.ts';
-import { Truth } from '../../../testing/harness/oracles/why-oracle-truth.ts';
+import { GroundTruth } from '../../../testing/harness/oracles/why-oracle-truth.ts';
 import {
   FIRST_BUSY_SEED,
   FIRST_STALE_SEED,
@@ -21,7 +21,7 @@ import {
   whyRun,
   FIRST_ROLE_SEED,
 } from '../../../testing/harness/drivers/why-runs.ts';
-import { askedOf } from '../../../lab/why-asked.ts';
+import { queryOf } from '../../../lab/explain/why-context.ts';
 import { sampled } from '../../../testing/harness/whole-matrix.ts';
 import { atNow } from '../../topics/journal/search.ts';
 
@@ -81,13 +81,13 @@ test('no answer is false, and few say that Loom cannot tell', async () => {
   const counts = { answers: 0, claims: 0, false: 0, cannotTell: 0 };
   const wrong: string[] = [];
   for (const seed of [...Array.from({ length: RUNS }, (_, i) => FIRST_SEED + i), ...RARE]) {
-    const truth = new Truth();
+    const truth = new GroundTruth();
     const forecasts: (() => string[])[] = [];
     let askedAt = 0;
     for await (const { lab, records, script, isOver } of whyRun(seed)) {
       const { now } = lab.conductor;
       // Without a `now` to apply, the questions of one moment share their traces.
-      const { now: _, ...asked } = atNow(askedOf(lab.world, lab.journal, now));
+      const { now: _, ...asked } = atNow(queryOf(lab.world, lab.journal, now));
       truth.follow(records);
       for (const [line, subject] of subjectsOf(lab, isOver ? 0 : askedAt)) {
         const answer = why(asked, subject);

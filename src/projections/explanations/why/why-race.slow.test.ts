@@ -3,7 +3,7 @@
 // @ci
 import { expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
-import { askedOf } from '../../../lab/why-asked.ts';
+import { queryOf } from '../../../lab/explain/why-context.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { headlineLinks } from '../actions/headline-links.ts';
 import { narrate } from '../narrator/narrate.ts';
@@ -34,7 +34,7 @@ test('a transfer starts over after the commit that it conflicts with', async () 
     'wait 150ms',
     'c1: move 30 ann bob',
   ]);
-  const { brief } = why(askedOf(lab.world, lab.journal, lab.conductor.now), subject);
+  const { brief } = why(queryOf(lab.world, lab.journal, lab.conductor.now), subject);
   expect(brief.steps.map(({ sentence }) => sentence).join(' ')).toMatch(
     /^You asked c2 .* committed ann .* start over/,
   );

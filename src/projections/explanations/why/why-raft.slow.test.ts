@@ -4,13 +4,13 @@ import { expect, test } from 'vitest';
 import type { RecordOf } from '../../topics/journal/search.ts';
 import { statusPhrase } from '../../topics/status/status-words.ts';
 import { leaderGaps } from './replicas/leader-gaps.ts';
-import { kindOf } from '../../../sim/network.ts';
+import { messageKindOf } from '../../../sim/network.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { plainSpaces, whyOf } from '../../../testing/harness/drivers/why-of.ts';
-import type { Lab } from '../../../lab/lab.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
 
 /** S1 leads the only Region, and PD leaves it alone. */
-async function after(lines: string): Promise<Lab> {
+async function after(lines: string): Promise<ClusterLab> {
   const lab = await labOf(7, {
     settings: {
       'coprocessor.region-max-keys': 1000,
@@ -23,10 +23,10 @@ async function after(lines: string): Promise<Lab> {
   return lab;
 }
 
-const told = async (lab: Lab, line: string): Promise<string> =>
+const told = async (lab: ClusterLab, line: string): Promise<string> =>
   plainSpaces((await whyOf(lab, line)).text);
 
-const newestEntry = (lab: Lab): string =>
+const newestEntry = (lab: ClusterLab): string =>
   `why entry ${lab.world.replicas['s1']?.[1]?.log.lastIndex}`;
 
 const S3_NEEDS_SNAPSHOT =
@@ -101,7 +101,7 @@ test('the first election names the tie before it', async () => {
 });
 
 test('a Region that is frozen, merged away or given up says so, and has no gap afterward', async () => {
-  const gaps = (lab: Lab): unknown[] =>
+  const gaps = (lab: ClusterLab): unknown[] =>
     leaderGaps({ world: lab.world, records: lab.journal }, 1001, {
       from: lab.world.at - 1,
       to: lab.world.at,
@@ -128,7 +128,7 @@ test('a Region that is frozen, merged away or given up says so, and has no gap a
 test('an answer follows the request that caused it, also across a disk write', async () => {
   const lab = await after("put ann 1; wait until {peer('s1').commit == 7}");
   const sent = lab.journal.ofType('network/sent') as RecordOf<'network/sent'>[];
-  const ack = sent.findLast(({ event }) => kindOf(event.message) === 'MsgAppendResponse');
+  const ack = sent.findLast(({ event }) => messageKindOf(event.message) === 'MsgAppendResponse');
   expect(await told(lab, `why event ${ack?.n}`)).toMatch(
     /^S\d had finished the disk write for MsgAppend from S1\.[^]*You asked c1 to write ann = 1/,
   );

@@ -6,7 +6,7 @@ import { foldRecord } from '../../fold/fold.ts';
 import { newWorld } from '../../state/world.ts';
 import { lineText } from '../../topics/wording/line.ts';
 import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
-import { startInMemory } from '../../../lab/in-memory.ts';
+import { startInMemory } from '../../../lab/in-memory/in-memory.ts';
 
 const SETTINGS = {
   'schedule.leader-schedule-limit': 0,

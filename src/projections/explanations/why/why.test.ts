@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { detailsOf as ask } from '../../../testing/harness/drivers/why-of.ts';
-import type { Lab } from '../../../lab/lab.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
 
-async function led(seed = 7): Promise<{ lab: Lab; leader: string; others: string[] }> {
+async function led(seed = 7): Promise<{ lab: ClusterLab; leader: string; others: string[] }> {
   const lab = await labOf(seed);
   await runAll(lab, ["wait until {leader('r1')}", 'wait 400ms']);
   const line = await lab.run("kill {leader('r1')}");

@@ -6,12 +6,12 @@ import { byType, type ByType } from '../../../base/by-type.ts';
 import { t } from '../../../language/translate.ts';
 import { idText, type RecordId } from '../../../sim/record-id.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { atNow, type Asked } from '../../topics/journal/search.ts';
+import { atNow, type Query } from '../../topics/journal/search.ts';
 import { reasonedRule } from '../../topics/rules/rule-reasons.ts';
 import { clock, series } from '../../state/format.ts';
-import { isRepeat, reasonSentence, type Brief } from './answer/brief.ts';
-import { chainOf, type Step } from './answer/chain.ts';
-import type { Claim } from './answer/claims.ts';
+import { isRepeat, reasonSentence, type WhySummary } from './answer/summary.ts';
+import { chainOf, type ChainStep } from './answer/chain.ts';
+import type { WhyClaim } from './answer/claims.ts';
 import { whyEntry } from './replicas/entry.ts';
 import { whyEvent, whyMessage } from './event.ts';
 import type { Explanation } from './blame/explanation.ts';
@@ -29,12 +29,12 @@ import { whyLink } from './replicas/why-down.ts';
 import type { Decision } from '../../topics/rules/decision.ts';
 import { citationLines, originLines } from '../../topics/rules/source-words.ts';
 import { breakdownSentence } from '../../topics/traffic/wait-breakdown.ts';
-import { nearestRuling } from './answer/main-rule.ts';
-import { blamedRuling } from './blame/blamed-decision.ts';
+import { nearestDecision } from './answer/main-rule.ts';
+import { blamedDecision } from './blame/blamed-decision.ts';
 import { headingOf } from './answer/statements.ts';
 
 export interface WhyAnswer {
-  readonly brief: Brief;
+  readonly brief: WhySummary;
   /** The rule decision to show below the summary, or null if no rule is involved. */
   readonly main: { readonly decision: Decision; readonly heading: string } | null;
   /**
@@ -54,33 +54,33 @@ export interface WhyAnswer {
     /** Set if the summary already says this. */
     readonly isInBrief?: true;
   }[];
-  readonly chain: readonly Step[];
-  readonly claims: readonly Claim[];
+  readonly chain: readonly ChainStep[];
+  readonly claims: readonly WhyClaim[];
 }
 
-const SUBJECTS: ByType<WhySubject, Explanation, [asked: Asked]> = {
-  store: (subject, asked) => whyStore(asked, subject),
-  vote: (subject, asked) => whyVote(asked, subject),
-  'safe-ts': (subject, asked) => whySafeTs(asked, subject) ?? whyStore(asked, subject),
-  entry: (subject, asked) => whyEntry(asked, subject),
-  region: ({ region }, asked) => whyRegion(asked, region),
-  link: (subject, asked) => whyLink(asked, subject),
-  message: ({ sent }, asked) => whyMessage(asked, sent),
-  event: ({ n }, asked) => whyEvent(asked, n),
+const SUBJECTS: ByType<WhySubject, Explanation, [asked: Query]> = {
+  store: (subject, query) => whyStore(query, subject),
+  vote: (subject, query) => whyVote(query, subject),
+  'safe-ts': (subject, query) => whySafeTs(query, subject) ?? whyStore(query, subject),
+  entry: (subject, query) => whyEntry(query, subject),
+  region: ({ region }, query) => whyRegion(query, region),
+  link: (subject, query) => whyLink(query, subject),
+  message: ({ sent }, query) => whyMessage(query, sent),
+  event: ({ n }, query) => whyEvent(query, n),
 
-  route: (subject, asked) => whyRoute(asked, subject.region),
-  member: (subject, asked) => whyMember(asked, subject.member),
+  route: (subject, query) => whyRoute(query, subject.region),
+  member: (subject, query) => whyMember(query, subject.member),
 
-  key: ({ key, space }, asked) => whyKey(asked, key, space),
+  key: ({ key, space }, query) => whyKey(query, key, space),
 
-  traffic: (_subject, asked) => whyTraffic(asked),
-  client: ({ client }, asked) => whyClient(asked, client),
-  operation: ({ op }, asked) => whyOperation(asked, op),
-  transaction: ({ name }, asked) => whyTransaction(asked, name),
+  traffic: (_subject, query) => whyTraffic(query),
+  client: ({ client }, query) => whyClient(query, client),
+  operation: ({ op }, query) => whyOperation(query, op),
+  transaction: ({ name }, query) => whyTransaction(query, name),
 };
 
 /** Answers a why question about `subject`. The answer is never empty. */
-export function why(question: Asked, subject: WhySubject): WhyAnswer {
+export function why(question: Query, subject: WhySubject): WhyAnswer {
   const asked = atNow(question);
   const isDecided = !['link', 'route', 'message', 'event', 'traffic'].includes(subject.type);
   const { brief, roots: own, grounds, claims } = byType(SUBJECTS, subject, asked);
@@ -91,12 +91,12 @@ export function why(question: Asked, subject: WhySubject): WhyAnswer {
   // The chain is shown below the answer, so it starts with the causes of the answer's last sentence.
   const causes = roots.toReversed().flatMap((root) => root.because());
   const chain = chainOf(asked, causes, 'n' in brief.reason.root ? brief.reason.root.n : null);
-  const ruling = blamedRuling(asked, brief) ?? nearestRuling(grounds ?? roots);
+  const mainRule = blamedDecision(asked, brief) ?? nearestDecision(grounds ?? roots);
   const isAboutClient = ['client', 'operation', 'transaction'].includes(subject.type);
   return {
     brief: isAboutClient ? withTransactionNames(asked, brief, chain.steps) : brief,
-    main: ruling?.decision
-      ? { decision: ruling.decision, heading: headingOf(asked, ruling) }
+    main: mainRule?.decision
+      ? { decision: mainRule.decision, heading: headingOf(asked, mainRule) }
       : null,
     reasons: roots
       .filter(({ sentence, decision }) => sentence !== '' || decision)
@@ -115,7 +115,7 @@ export function why(question: Asked, subject: WhySubject): WhyAnswer {
     chain: chain.steps,
     claims: [
       ...claims,
-      ...[...roots, ...brief.steps].flatMap((told) => told.claims ?? []),
+      ...[...roots, ...brief.steps].flatMap((item) => item.claims ?? []),
       ...chain.claims,
     ],
   };
@@ -139,7 +139,7 @@ export function whyText({ brief, main, reasons, chain }: WhyAnswer): string {
   });
   // Like the page, the console cites the source code of the main rule. If none of the reasons above cites it, add the
   // citation to the shallowest step that uses the rule. An overridden rule is cited right below the summary instead.
-  const isMain = ({ decision }: Pick<Step, 'decision'>): boolean =>
+  const isMain = ({ decision }: Pick<ChainStep, 'decision'>): boolean =>
     main !== null && decision?.rule === main.decision.rule;
   const isCited = reasons.some(isMain);
   const overridden = main?.decision.override && !isCited ? citationLines(main.decision) : [];

@@ -3,10 +3,10 @@ import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { listener } from '../../../testing/harness/drivers/listener.ts';
 import type { World } from '../../state/world.ts';
 import { openRowsOf } from './cards.ts';
-import { tableOf } from './rows.ts';
+import { replicaTableOf } from './rows.ts';
 
 function labelsIn(world: World, cells: number): string[] | undefined {
-  const open = tableOf(world).rows.map(({ startKey }) => startKey);
+  const open = replicaTableOf(world).rows.map(({ startKey }) => startKey);
   const { cards } = openRowsOf(world, world.at, {
     open,
     tiles: 0,

@@ -3,12 +3,12 @@
 import { entryAt } from '../../state/log-window.ts';
 import type { LogEntry, Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
-import { entryState, lastIndexOf, type EntryState } from '../../topics/raft/entry.ts';
+import { entryState, lastIndexOf, type EntryState } from '../../topics/raft/entry-state.ts';
 import { isSetupEntry } from '../../topics/raft/setup-entry.ts';
-import { entryFace, type EntryFace } from './entry-label.ts';
-import { overrules } from './fate.ts';
+import { entryDisplay, type EntryDisplay } from './entry-label.ts';
+import { overrules } from './write-outcome.ts';
 
-export interface LogCell extends EntryFace {
+export interface LogCell extends EntryDisplay {
   readonly index: number;
   readonly state: EntryState;
   /** Whether a newer term has committed without this entry, so that it will be overwritten. */
@@ -61,6 +61,6 @@ export function cardLog(
     const entry = state === 'missing' ? null : entryAt(replica.log, index);
     if (entry === null) return { index, state, label: '', isDoomed: false };
     const isDoomed = index > replica.commit && group.some((other) => overrules(other, entry));
-    return { index, state, ...entryFace(world, replica.region, entry), isDoomed };
+    return { index, state, ...entryDisplay(world, replica.region, entry), isDoomed };
   });
 }

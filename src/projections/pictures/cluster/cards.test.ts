@@ -5,10 +5,10 @@ import type { World } from '../../state/world.ts';
 import { openRowsOf, timeLeft } from './cards.ts';
 import { columnsOf } from './columns.ts';
 import { overviewOf } from './overview.ts';
-import { rowNames, shortKey, tableOf } from './rows.ts';
+import { rowNames, shortKey, replicaTableOf } from './rows.ts';
 
 function opened(world: World, more = {}) {
-  const open = tableOf(world).rows.map(({ startKey }) => startKey);
+  const open = replicaTableOf(world).rows.map(({ startKey }) => startKey);
   const options = { open, tiles: 2, cells: 3, chosen: [], inUse: [], detail: 'usual' as const };
   return openRowsOf(world, world.at, { ...options, ...more });
 }
@@ -102,8 +102,8 @@ test('a follower’s lock is decided only once the leader has applied its commit
   const lab = await labOf();
   const ann = () =>
     opened(lab.world).cards.map(({ parts }) => {
-      const { state, fate, value } = parts[0]!.tiles[0]!;
-      return `${value} ${fate ?? state}`;
+      const { state, outcome, value } = parts[0]!.tiles[0]!;
+      return `${value} ${outcome ?? state}`;
     });
   await runAll(lab, ['wait 4s', 'begin', 'put ann 100', 'put bob 100', 'commit', 'wait 3s']);
   await runAll(lab, ['move 30 ann bob as A', "wait until {txn('A').phase == 'committing'}"]);

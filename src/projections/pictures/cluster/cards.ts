@@ -18,10 +18,10 @@ import {
   newestTerm,
   replicasOf,
   termSpans,
-} from '../../topics/cluster/questions.ts';
+} from '../../topics/cluster/selectors.ts';
 import { cutFrom } from '../../topics/cluster/reach.ts';
 import type { MapKey } from '../../topics/pd/ordered-map.ts';
-import { lastIndexOf } from '../../topics/raft/entry.ts';
+import { lastIndexOf } from '../../topics/raft/entry-state.ts';
 import {
   asksForVotes,
   lagOf,
@@ -29,24 +29,24 @@ import {
   roleOf,
   type ReplicaStatus,
 } from '../../topics/raft/replica-status.ts';
-import { standingWord } from '../../topics/raft/replica-words.ts';
+import { roleLabel } from '../../topics/raft/replica-words.ts';
 import { nodeName } from '../../state/format.ts';
 import type { Campaign, Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
-import { LAG_THAT_ALARMS } from '../../topics/status/alarms.ts';
+import { LAG_ALARM_THRESHOLD } from '../../topics/status/alarms.ts';
 import { lastLeadership } from '../../topics/status/region-status.ts';
 import { txnLabel } from '../../topics/transactions/txn-words.ts';
 import { entryLabel } from './entry-label.ts';
-import { type Fate, fateOf } from './fate.ts';
-import type { HeldKey, ListedKey, Remark, SmallPrint } from './parts.ts';
+import { type WriteOutcome, writeOutcomeOf } from './write-outcome.ts';
+import type { ReplicaKey, ListedKey, Remark, TileCaption } from './parts.ts';
 import { leavingStore } from './remarks.ts';
-import { heldKey, isListComplete, keysIn, mayBeLost } from './replica-keys.ts';
-import { replicasOn, tableOf, type Row } from './rows.ts';
+import { replicaKey, isListComplete, keysIn, mayBeLost } from './replica-keys.ts';
+import { replicasOn, replicaTableOf, type RangeRow } from './rows.ts';
 import { FRESH_FOR } from './store-keys.ts';
 import { txnNotes, type TxnNotes } from './txn-notes.ts';
 import { cardLog, type LogCell } from './card-log.ts';
 
-export interface Tile extends MapKey, HeldKey, TxnNotes {
+export interface TileModel extends MapKey, ReplicaKey, TxnNotes {
   readonly bound: Bytes;
   /** The name of the transaction that holds the lock. */
   readonly owner: string | null;
@@ -56,16 +56,16 @@ export interface Tile extends MapKey, HeldKey, TxnNotes {
   readonly instead: string | null;
   /** The tile's prominence. Pictures about a transaction enlarge the leader's tile, and shrink and fade a follower's. */
   readonly emphasis?: 'strong' | 'weak';
-  readonly fate: Fate | null;
+  readonly outcome: WriteOutcome | null;
   /** Whether to show only the new value, rather than `old→new`, for a write that is committed but not yet applied. */
   readonly isCalm?: boolean;
-  readonly print?: SmallPrint;
+  readonly print?: TileCaption;
   /** The result of a reader's status check on this key's lock. */
   readonly check?: string | null;
 }
 
 /** The card of one replica. It can span several adjacent open rows, and its bounds cover all of them. */
-export interface Card extends Bounds {
+export interface CardModel extends Bounds {
   readonly store: NodeId;
   readonly region: RegionId;
   readonly status: ReplicaStatus;
@@ -88,15 +88,18 @@ export interface Card extends Bounds {
   readonly log: readonly LogCell[];
   /** A warning that the replica needs entries that the leader's log no longer has, or null if none is shown. */
   readonly gap: string | null;
-  readonly parts: readonly { readonly row: Bytes; readonly tiles: readonly Tile[] }[];
+  readonly parts: readonly { readonly row: Bytes; readonly tiles: readonly TileModel[] }[];
 }
 
-export const withTiles = (card: Card, change: (tile: Tile) => Tile | []): Card => ({
+export const withTiles = (
+  card: CardModel,
+  change: (tile: TileModel) => TileModel | [],
+): CardModel => ({
   ...card,
   parts: card.parts.map(({ row, tiles }) => ({ row, tiles: tiles.flatMap(change) })),
 });
 
-export interface OpenRow extends Row {
+export interface OpenRow extends RangeRow {
   /** The number of the row's keys that are hidden for lack of space. */
   readonly more: number;
   /** Whether all of the row's keys are known. If not, `more` is only a lower bound. */
@@ -111,14 +114,14 @@ export interface OpenRow extends Row {
 
 export interface OpenRows {
   readonly rows: readonly OpenRow[];
-  readonly cards: readonly Card[];
+  readonly cards: readonly CardModel[];
 }
 
 /**
  * A card's level of detail. `plain` uses no Raft terminology except the roles. `logs` gives the log priority over the
  * keys. `numbers` also shows terms, indexes and timers at all times.
  */
-export type Detail = 'plain' | 'usual' | 'logs' | 'numbers';
+export type CardDetail = 'plain' | 'usual' | 'logs' | 'numbers';
 
 export interface CardOptions {
   /** The start keys of the open rows. */
@@ -132,7 +135,7 @@ export interface CardOptions {
   readonly chosen: readonly Bytes[];
   /** The encoded keys that clients are using. They take priority over idle keys when a card cannot show them all. */
   readonly inUse: readonly Bytes[];
-  readonly detail: Detail;
+  readonly detail: CardDetail;
   readonly marksNews?: boolean;
   /** Hides the marks on writes that will be lost, because they would give away a later question in the lesson. */
   readonly hidesDoom?: boolean;
@@ -144,9 +147,9 @@ export interface CardOptions {
 }
 
 export function openRowsOf(world: World, now: Micros, options: CardOptions): OpenRows {
-  const table = tableOf(world);
+  const table = replicaTableOf(world);
   const rows: OpenRow[] = [];
-  const cards: Card[] = [];
+  const cards: CardModel[] = [];
   for (const [i, row] of table.rows.entries()) {
     if (!options.open.includes(row.startKey)) continue;
     const all = listedKeys(world, row, options);
@@ -163,7 +166,7 @@ export function openRowsOf(world: World, now: Micros, options: CardOptions): Ope
     for (const [store, column] of table.replicas) {
       const replica = column[i];
       if (replica === undefined) continue;
-      const tiles = (replica.initialized ? keys : []).map((key, k): Tile => {
+      const tiles = (replica.initialized ? keys : []).map((key, k): TileModel => {
         const before = keys[k - 1]?.bound ?? key.bound;
         const isAfterSplit = cuts.some((cut) => before < cut && cut <= key.bound);
         return tonedDown({ ...tileOf(world, now, replica, key), isAfterSplit }, options);
@@ -174,7 +177,7 @@ export function openRowsOf(world: World, now: Micros, options: CardOptions): Ope
       const { startKey, endKey } = row;
       if (above?.region === replica.region && above.endKey === startKey)
         cards[at] = { ...above, endKey, parts: [...above.parts, part] };
-      else cards.push({ ...faceOf(world, replica, options), startKey, endKey, parts: [part] });
+      else cards.push({ ...cardBaseOf(world, replica, options), startKey, endKey, parts: [part] });
     }
   }
   return { rows, cards };
@@ -184,7 +187,7 @@ export function openRowsOf(world: World, now: Micros, options: CardOptions): Ope
  * Lists the keys that a row could show. At the detail level `plain`, this includes one key from `chosen` that no store
  * has, so that the user can see that it was lost.
  */
-function listedKeys(world: World, row: Row, { tiles, detail, chosen }: CardOptions) {
+function listedKeys(world: World, row: RangeRow, { tiles, detail, chosen }: CardOptions) {
   const held = tiles === 0 ? [] : keysIn(world, row);
   const bound = chosen.find((it) => regionHolds(row, it) && held.every((key) => key.bound !== it));
   const name = bound && detail === 'plain' && row.space === null && keyOfBound(bound);
@@ -193,14 +196,14 @@ function listedKeys(world: World, row: Row, { tiles, detail, chosen }: CardOptio
   return [...held, lost].toSorted((a, b) => (a.bound < b.bound ? -1 : 1));
 }
 
-function tonedDown(tile: Tile, options: CardOptions): Tile {
+function tonedDown(tile: TileModel, options: CardOptions): TileModel {
   const { marksNews = true, hidesDoom, isBare } = options;
-  const { state, fate, lock } = tile;
-  if (isBare) return { ...tile, fate: null, news: [], role: [], isNextRead: false };
-  if (hidesDoom && fate === 'doomed' && !lock) return { ...tile, fate: null };
+  const { state, outcome, lock } = tile;
+  if (isBare) return { ...tile, outcome: null, news: [], role: [], isNextRead: false };
+  if (hidesDoom && outcome === 'doomed' && !lock) return { ...tile, outcome: null };
   if (marksNews) return tile;
   if (state === 'committed') return { ...tile, state: 'applied' };
-  return fate === 'decided' && !lock ? { ...tile, isCalm: true } : tile;
+  return outcome === 'decided' && !lock ? { ...tile, isCalm: true } : tile;
 }
 
 function splitKeys(world: World, region: RegionId): readonly Bytes[] {
@@ -246,39 +249,39 @@ function tileOf(
   now: Micros,
   replica: Replica,
   { space, key, bound }: ListedKey,
-): Omit<Tile, 'isAfterSplit'> {
+): Omit<TileModel, 'isAfterSplit'> {
   const holds = ({ initialized, described }: Replica): boolean =>
     initialized && described !== null && regionHolds(described, bound);
   // A store that was down during a merge has the row's keys in several replicas, or lacks some.
   const holder = holds(replica) ? replica : replicasOn(world, replica.store).find(holds);
-  const held: HeldKey = holder
-    ? heldKey(world, holder, { space, key }, now)
+  const held: ReplicaKey = holder
+    ? replicaKey(world, holder, { space, key }, now)
     : { state: 'absent', value: null };
   const owner = held.lock ? txnLabel(world, held.lock.startTs) : null;
-  const fate = fateOf(world, holder ?? replica, { space, key, ...held });
-  const notes = txnNotes(world, now, holder ?? replica, { space, key, state: held.state, fate });
-  const instead = lackWords(world, holder ?? replica, { space, key }, held);
-  return { space, key, bound, ...held, ...notes, owner, instead, fate };
+  const outcome = writeOutcomeOf(world, holder ?? replica, { space, key, ...held });
+  const notes = txnNotes(world, now, holder ?? replica, { space, key, state: held.state, outcome });
+  const instead = missingValueWords(world, holder ?? replica, { space, key }, held);
+  return { space, key, bound, ...held, ...notes, owner, instead, outcome };
 }
 
-function lackWords(
+function missingValueWords(
   world: World,
   replica: Replica,
   name: MapKey,
-  { state }: HeldKey,
+  { state }: ReplicaKey,
 ): string | null {
   if (state === 'not-kept')
     return mayBeLost(world, replica, name) ? t('may be lost') : t('not kept');
   const leader = state === 'absent' ? leaderOf(world, replica.region) : null;
   const isBehind = leader !== null && leader.applied > replica.applied;
-  return isBehind && heldKey(world, leader, name, world.at).value !== null ? t('missing') : null;
+  return isBehind && replicaKey(world, leader, name, world.at).value !== null ? t('missing') : null;
 }
 
-function faceOf(
+function cardBaseOf(
   world: World,
   replica: Replica,
   { cells, detail, hidesDoom, isBare }: CardOptions,
-): Omit<Card, keyof Bounds | 'parts'> {
+): Omit<CardModel, keyof Bounds | 'parts'> {
   const { store, region, arriving, installing, initialized } = replica;
   const isUp = isAlive(world, store);
   const isGone = world.nodes[store]?.status === 'destroyed';
@@ -288,12 +291,12 @@ function faceOf(
   const { term, lastIndex: index } = replica.disk;
   const onDisk =
     detail === 'numbers' ? [t('log to {index}', { index }), t('term {term}', { term })] : [];
-  const whole = initialized
+  const fullLog = initialized
     ? cardLog(world, replica, group, { cells, isBrief: detail === 'usual' })
     : [];
-  const log = hidesDoom ? whole.map((cell) => ({ ...cell, isDoomed: false })) : whole;
+  const log = hidesDoom ? fullLog.map((cell) => ({ ...cell, isDoomed: false })) : fullLog;
   const doomed = log.find(({ isDoomed }) => isDoomed)?.label;
-  const fate = detail === 'logs' ? lossWords(world, replica, doomed) : [];
+  const outcome = detail === 'logs' ? lossWords(world, replica, doomed) : [];
   const arrived = installing === null ? arriving && arriving.chunk / arriving.chunks : 1;
   return {
     store,
@@ -303,7 +306,7 @@ function faceOf(
     notes:
       !initialized || isBare
         ? []
-        : [...fate, ...(isUp ? notesOf(world, replica, group, detail) : onDisk)],
+        : [...outcome, ...(isUp ? notesOf(world, replica, group, detail) : onDisk)],
     isFrozen: isUp && replica.mergingInto !== undefined,
     instead: emptyWords(world, replica, isUp && arrived === 1),
     snapshotFrom: isUp && arrived === 1 ? (sender?.store ?? null) : null,
@@ -348,19 +351,19 @@ function rangeNote(world: World, { described, region }: Replica): string | false
 }
 
 /** Names a replica's role. An empty replica does not know its role yet, so the Region's member list is consulted. */
-function roleWord(world: World, replica: Replica, detail: Detail): string {
+function roleWord(world: World, replica: Replica, detail: CardDetail): string {
   const peer = world.regions[replica.region]?.region.peers.find(({ id }) => id === replica.peer);
   const isNewLearner = !replica.initialized && peer?.role === 'Learner';
   const role = isNewLearner ? 'learner' : roleOf(replica);
   // Plain cards are for beginners, who have not learned about pre-vote yet.
-  return detail === 'plain' && role === 'pre-candidate' ? t('asks for votes') : standingWord(role);
+  return detail === 'plain' && role === 'pre-candidate' ? t('asks for votes') : roleLabel(role);
 }
 
 function notesOf(
   world: World,
   replica: Replica,
   group: readonly Replica[],
-  detail: Detail,
+  detail: CardDetail,
 ): string[] {
   const hasNumbers = detail === 'numbers';
   const { store, region, campaign, term, commit, votedFor } = replica;
@@ -386,7 +389,7 @@ function notesOf(
       detail === 'logs' ||
       (detail === 'usual' && terms.some((other) => other !== term))) &&
       (isOld ? t('old term {term}', { term }) : t('term {term}', { term })),
-    count >= LAG_THAT_ALARMS && t('{count} behind', { count }),
+    count >= LAG_ALARM_THRESHOLD && t('{count} behind', { count }),
     hasNumbers &&
       votedFor !== null &&
       votedFor !== store &&
@@ -443,7 +446,7 @@ export function timeLeft(
     return null;
   const leading = leaderOf(world, region);
   // A voter learns who won only from the new leader's first message. It is not overdue while that is in flight.
-  const isTold =
+  const knowsLeader =
     leader !== null ||
     world.flights.some(
       (it) =>
@@ -454,6 +457,8 @@ export function timeLeft(
         it.heldAt === null,
     );
   const isOverdue =
-    leading === null || !isTold || (leader !== null && now > (heartbeatDue(world, replica) ?? now));
+    leading === null ||
+    !knowsLeader ||
+    (leader !== null && now > (heartbeatDue(world, replica) ?? now));
   return isAlways || isOverdue ? running('timer', timer.setAt, timer.endsAt) : null;
 }

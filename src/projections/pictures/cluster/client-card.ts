@@ -13,28 +13,35 @@ import { answerWords } from '../../topics/clients/outcome-words.ts';
 import { loadName, requestWords } from '../../topics/clients/request-words.ts';
 import { cutWords } from '../../topics/cluster/reach-words.ts';
 import { isWrite } from '../../fold/fold-clients.ts';
-import { answerWords as programAnswerWords } from '../../topics/programs/wire-words.ts';
-import { fateOf } from '../../topics/programs/wire.ts';
-import type { Exchange } from '../../state/program.ts';
+import { responseWords as programAnswerWords } from '../../topics/programs/wire-words.ts';
+import { requestStatusOf } from '../../topics/programs/wire.ts';
+import type { ProgramRpc } from '../../state/program.ts';
 import type { ClientState, Operation } from '../../state/clients.ts';
 import { duration, listed, nodeName } from '../../state/format.ts';
-import type { Transaction } from '../../state/mvcc.ts';
+import type { TrackedTxn } from '../../state/mvcc.ts';
 import { isSetupOp, SETUP_TXN } from '../../state/samples.ts';
 import type { World } from '../../state/world.ts';
 import { txnState } from '../../topics/transactions/transaction.ts';
 import { isOutOfReach, lockWaits, silentNode } from './client-waits.ts';
-import { brief } from './entry-label.ts';
-import type { ClientCard, Step } from './parts.ts';
+import { clipBytes } from './entry-label.ts';
+import type { ClientCard, ClientStep } from './parts.ts';
 import { keysNamed } from '../../topics/transactions/stages.ts';
-import { failureNote, fewKeys, startingWork, stepOf, txnWork, type Work } from './txn-work.ts';
+import {
+  failureNote,
+  fewKeys,
+  startingWork,
+  clientStep,
+  txnWork,
+  type ClientWork,
+} from './txn-work.ts';
 import { isStaleRead, notReadyStore, servedAloneBy } from '../../topics/transactions/staleness.ts';
 
 const NO_WORK = { startTs: null, steps: [], waits: [], keys: [] } as const;
 /** The time for which a client's card keeps showing the user's finished request before it returns to a running workload. */
-const STAYS: Micros = 3_000_000;
+const RESULT_SHOWN_FOR: Micros = 3_000_000;
 /** A request that has been open for this long is shown as late. This affects only the display, not the retries. */
-const PATIENCE: Micros = 3_000_000;
-const LONGEST_DOING = 44;
+const LATE_AFTER: Micros = 3_000_000;
+const LONGEST_CAPTION = 44;
 const LONGEST_ANSWER = 32;
 
 export function clientCard(world: World, node: NodeId, now: Micros): ClientCard {
@@ -50,7 +57,7 @@ export function clientCard(world: World, node: NodeId, now: Micros): ClientCard 
     status === 'up' ? (cut ?? work.doing) : status === 'paused' ? t('is paused') : t('is down');
   // Show “no answer” only for a running client. A paused client may have an answer that it has not read yet.
   const waits = work.waits.filter(({ kind }) => status === 'up' || kind !== 'no-answer');
-  const isLate = now - (client?.open.at(-1)?.startedAt ?? now) >= PATIENCE;
+  const isLate = now - (client?.open.at(-1)?.startedAt ?? now) >= LATE_AFTER;
   const asked = client && lastAsked(client);
   return {
     ...work,
@@ -59,7 +66,7 @@ export function clientCard(world: World, node: NodeId, now: Micros): ClientCard 
     status,
     waits,
     isLate,
-    doing: clippedToLetters(doing, LONGEST_DOING),
+    doing: clippedToLetters(doing, LONGEST_CAPTION),
   };
 }
 
@@ -73,7 +80,11 @@ function lastAsked({ open, ended, load }: ClientState): ClientCard['asked'] {
   return last?.to && last.region !== null ? { store: last.to, region: last.region } : undefined;
 }
 
-function workOf(world: World, { node, open, ended, load }: ClientState, now: Micros): Work | null {
+function workOf(
+  world: World,
+  { node, open, ended, load }: ClientState,
+  now: Micros,
+): ClientWork | null {
   const isAsked = ({ op }: Operation): boolean => !isLoadOp(op) && !isSetupOp(world, op);
   const asked = open.filter(isAsked);
   // The statements of a transaction run in order, but raw requests run side by side.
@@ -86,7 +97,8 @@ function workOf(world: World, { node, open, ended, load }: ClientState, now: Mic
   );
   if (world.program?.client === node && world.program.newest.sentAt > endedAt)
     return programWork(world, world.program.newest);
-  const isOld = endedAt <= Math.max(now - STAYS, load?.since ?? 0) && txn?.endedAt !== null;
+  const isOld =
+    endedAt <= Math.max(now - RESULT_SHOWN_FOR, load?.since ?? 0) && txn?.endedAt !== null;
   if (load !== null && (isOld || operation === undefined))
     return {
       ...NO_WORK,
@@ -120,23 +132,23 @@ const isOutdated = ({ transactions }: World, { request, endedAt }: Operation): b
  * Returns the card's status for a running workload: how long its oldest open request has waited. The time is in whole
  * seconds, so that the card does not change in every frame.
  */
-function loadStep([oldest]: readonly Operation[], now: Micros): Step {
+function loadStep([oldest]: readonly Operation[], now: Micros): ClientStep {
   const seconds = Math.floor((now - (oldest?.startedAt ?? now)) / 1_000_000);
-  if (seconds < 1) return stepOf(t('waiting less than 1 s'), 'done', t('under 1 s'));
-  return stepOf(t('a request has waited {seconds} s', { seconds }), 'blocked', t('waiting'));
+  if (seconds < 1) return clientStep(t('waiting less than 1 s'), 'done', t('under 1 s'));
+  return clientStep(t('a request has waited {seconds} s', { seconds }), 'blocked', t('waiting'));
 }
 
 /**
  * Shows the finished setup transaction, which writes the initial account balances, as a single step. Its individual
  * steps would give away how a transfer works before a lesson explains it.
  */
-function withoutSetup(work: Work, txn: Transaction): Work {
+function withoutSetup(work: ClientWork, txn: TrackedTxn): ClientWork {
   if (txn.name !== SETUP_TXN || txnState(txn) !== 'done' || txn.buffer.length === 0) return work;
   const doing = t('wrote {keys}', { keys: fewKeys(txn.buffer.map(([key]) => key)) });
-  return { ...work, doing, steps: [stepOf(t('done'), 'done')] };
+  return { ...work, doing, steps: [clientStep(t('done'), 'done')] };
 }
 
-function belongsTo({ op, request, endedAt, abandoned }: Operation, txn: Transaction): boolean {
+function belongsTo({ op, request, endedAt, abandoned }: Operation, txn: TrackedTxn): boolean {
   if (txn.name === SETUP_TXN && ['txn-get', 'txn-scan'].includes(request.type)) return false;
   // When a client dies, its queued requests are abandoned at the same instant as its transaction. They count as part of
   // that transaction.
@@ -147,25 +159,25 @@ function belongsTo({ op, request, endedAt, abandoned }: Operation, txn: Transact
  * Builds the card's content for an external program. It shows a single RPC, because Loom sees only the program's
  * individual calls.
  */
-export function programWork(world: World, call: Exchange): Work {
-  const fate = fateOf(call);
+export function programWork(world: World, call: ProgramRpc): ClientWork {
+  const outcome = requestStatusOf(call);
   const work = { ...NO_WORK, doing: t('called {rpc}', { rpc: call.rpc }) };
-  if (fate === 'open') return { ...work, steps: [waitingStep(call.to)] };
+  if (outcome === 'open') return { ...work, steps: [waitingStep(call.to)] };
   const words = clippedToLetters(programAnswerWords(world, call), LONGEST_ANSWER);
-  const step = fate === 'ok' ? stepOf(t('done'), 'done') : stepOf(t('failed'), 'failed');
+  const step = outcome === 'ok' ? clientStep(t('done'), 'done') : clientStep(t('failed'), 'failed');
   return { ...work, steps: [{ ...step, words }] };
 }
 
-const waitingStep = (node: NodeId): Step =>
-  stepOf(t('waiting for {node}', { node: nodeName(node) }), 'running', t('waiting'));
+const waitingStep = (node: NodeId): ClientStep =>
+  clientStep(t('waiting for {node}', { node: nodeName(node) }), 'running', t('waiting'));
 
-function requestWork(world: World, operation: Operation): Work {
+function requestWork(world: World, operation: Operation): ClientWork {
   const { request, client, endedAt } = operation;
   const space = isRaw(request) ? 'raw' : 'txn';
   const keys = keysNamed(request).map((key) => ({ space, key }) as const);
   const work = {
     ...NO_WORK,
-    doing: requestDoing(operation),
+    doing: requestCaption(operation),
     keys,
     steps: [requestStep(operation)],
   };
@@ -173,7 +185,7 @@ function requestWork(world: World, operation: Operation): Work {
   const lock = isRaw(request) ? undefined : lockWaits(world).find((wait) => wait.client === client);
   if (lock !== undefined) {
     const steps = [
-      stepOf(t('waits for {txn}’s lock', { txn: lock.holder.name }), 'blocked', t('waiting')),
+      clientStep(t('waits for {txn}’s lock', { txn: lock.holder.name }), 'blocked', t('waiting')),
     ];
     return {
       ...work,
@@ -183,7 +195,7 @@ function requestWork(world: World, operation: Operation): Work {
   }
   const node = silentNode(world, operation);
   if (node === null) return work;
-  const steps = work.steps.map((step): Step => ({ ...step, state: 'blocked' }));
+  const steps = work.steps.map((step): ClientStep => ({ ...step, state: 'blocked' }));
   return { ...work, steps, waits: [{ kind: 'no-answer', words: t('no answer'), step: 0, node }] };
 }
 
@@ -191,21 +203,21 @@ function requestWork(world: World, operation: Operation): Work {
  * Describes a stale read. Its purpose is speed, so the card shows how long it took, and which store served or rejected
  * it.
  */
-function staleWork(world: World, operation: Operation): Work {
+function staleWork(world: World, operation: Operation): ClientWork {
   const { outcome, startedAt, endedAt } = operation;
   const work = requestWork(world, operation);
   const store = notReadyStore(operation);
   const refusals =
     store === undefined
       ? []
-      : [stepOf(t('{store} not ready', { store: nodeName(store) }), 'failed', t('not ready'))];
+      : [clientStep(t('{store} not ready', { store: nodeName(store) }), 'failed', t('not ready'))];
   const step = refusals.length;
   if (endedAt === null || outcome?.status !== 'ok' || outcome.result.type !== 'read') {
     const waits = work.waits.map((wait) => ({ ...wait, step }));
     return { ...work, steps: [...refusals, ...work.steps], waits };
   }
   const { pairs } = outcome.result;
-  const found = work.keys.length === 1 && pairs[0] ? brief(pairs[0][1]) : answerWords(outcome);
+  const found = work.keys.length === 1 && pairs[0] ? clipBytes(pairs[0][1]) : answerWords(outcome);
   const answer = pairs.length === 0 ? t('not found') : clippedToLetters(found, 20);
   const words = t('{answer}, after {time}', { answer, time: duration(endedAt - startedAt) });
   return {
@@ -221,11 +233,11 @@ function staleWork(world: World, operation: Operation): Work {
  * Returns the card's caption for a request, such as “reads ann”. Once the request has ended, the caption is a neutral
  * label, such as “read: ann”, because the outcome is shown elsewhere.
  */
-function requestDoing({ request, endedAt }: Operation): string {
+function requestCaption({ request, endedAt }: Operation): string {
   const isOpen = endedAt === null;
   if (request.type === 'put') {
-    const key = brief(request.key);
-    const value = brief(request.value);
+    const key = clipBytes(request.key);
+    const value = clipBytes(request.value);
     return isOpen
       ? t('writes {key} = {value}', { key, value })
       : t('write: {key} = {value}', { key, value });
@@ -238,42 +250,43 @@ function requestDoing({ request, endedAt }: Operation): string {
   return t('request: {operation}', { operation: requestWords(request) });
 }
 
-function requestStep(operation: Operation): Step {
+function requestStep(operation: Operation): ClientStep {
   const status = operationStatus(operation);
   switch (status.kind) {
     case 'asking-pd':
-      return stepOf(t('waiting for PD'), 'running', t('waiting'));
+      return clientStep(t('waiting for PD'), 'running', t('waiting'));
     case 'waiting':
       return waitingStep(status.store);
     case 'retrying':
-      return stepOf(
+      return clientStep(
         backOffShort(status.backoff.kind, status.backoff.error),
         'blocked',
         t('waiting'),
       );
     case 'abandoned':
     case 'unknown':
-      return stepOf(t('outcome unknown'), 'blocked', t('unknown'));
+      return clientStep(t('outcome unknown'), 'blocked', t('unknown'));
     case 'failed':
-      return stepOf(failureNote(status.outcome), 'failed', t('failed'));
+      return clientStep(failureNote(status.outcome), 'failed', t('failed'));
     case 'ok': {
       const { result } = status.outcome;
       const words = clippedToLetters(answerWords(status.outcome), LONGEST_ANSWER);
-      if (result.type === 'cas' && !result.succeeded) return stepOf(words, 'failed', t('no swap'));
-      if (isWrite(operation.request)) return stepOf(words, 'committed', t('done'));
+      if (result.type === 'cas' && !result.succeeded)
+        return clientStep(words, 'failed', t('no swap'));
+      if (isWrite(operation.request)) return clientStep(words, 'committed', t('done'));
       if (result.type === 'get' && result.value !== null)
-        return stepOf(
+        return clientStep(
           t('= {value}', { value: words }),
           'done',
-          t('= {value}', { value: brief(result.value) }),
+          t('= {value}', { value: clipBytes(result.value) }),
         );
       if (result.type === 'read' && result.pairs.length === 2)
         return {
           words,
-          shortWords: listed(result.pairs.map(([, it]) => brief(it))),
+          shortWords: listed(result.pairs.map(([, it]) => clipBytes(it))),
           state: 'done',
         };
-      // Avoid `stepOf`, which would capitalize the key or value that the answer begins with.
+      // Avoid `clientStep`, which would capitalize the key or value that the answer begins with.
       return { words, shortWords: clippedToLetters(words, 10), state: 'done' };
     }
   }

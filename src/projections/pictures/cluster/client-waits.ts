@@ -8,18 +8,18 @@ import { canTalk } from '../../topics/cluster/reach.ts';
 import { reachesMajority } from '../../topics/cluster/region-map.ts';
 import type { Operation } from '../../state/clients.ts';
 import type { Flight } from '../../state/messages.ts';
-import { versionsOn, type Transaction } from '../../state/mvcc.ts';
+import { versionsOn, type TrackedTxn } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import { regionStatus } from '../../topics/status/region-status.ts';
-import { leaderOfKey, regionOfKey } from '../../topics/transactions/key-home.ts';
+import { leaderOfKey, regionOfKey } from '../../topics/transactions/key-lookup.ts';
 import { lockedKeys } from '../../topics/transactions/transaction.ts';
-import type { Wait } from './parts.ts';
+import type { WaitLine } from './parts.ts';
 
 export interface LockWait {
   readonly client: NodeId;
   readonly key: Bytes;
-  readonly holder: Transaction;
-  readonly place: Pick<Wait, 'node' | 'lock'>;
+  readonly holder: TrackedTxn;
+  readonly place: Pick<WaitLine, 'node' | 'lock'>;
 }
 
 /** Lists all waits for locks that still exist. A read outside a transaction is recorded only on the lock's holder. */
@@ -37,8 +37,8 @@ export function lockWaits(world: World): LockWait[] {
         (status ?? 'alive') === 'alive' &&
         world.clients[client]?.open.some((each) => each.op === op && each.request.type === 'read'),
     );
-    const met = [...waiters.filter(({ lockTs }) => lockTs === holder.startTs), ...readers];
-    return met.flatMap(({ client, key }) => {
+    const blocked = [...waiters.filter(({ lockTs }) => lockTs === holder.startTs), ...readers];
+    return blocked.flatMap(({ client, key }) => {
       const place = lockedKeys(holder).includes(key)
         ? placeOfLock(world, key, holder.startTs)
         : null;
@@ -62,17 +62,17 @@ export const isOutOfReach = (world: World, client: NodeId, node: NodeId): boolea
 /** Finds the request or the response of a call to a store, if it is held, lost, or waiting at a paused node. */
 function stuckFlight(world: World, client: NodeId, call: number): Flight | undefined {
   const since = world.nodes[client]?.bootedAt ?? 0;
-  const isMeant = ({ kind, from, to, message, sentAt }: Flight): boolean =>
+  const matches = ({ kind, from, to, message, sentAt }: Flight): boolean =>
     (kind === 'client' ? from === client : kind === 'client-answer' && to === client) &&
     'id' in message &&
     message.id === call &&
     sentAt >= since;
   return (
-    world.flights.find((flight) => flight.heldAt !== null && isMeant(flight)) ??
-    world.losses.findLast(({ flight }) => isMeant(flight))?.flight ??
+    world.flights.find((flight) => flight.heldAt !== null && matches(flight)) ??
+    world.losses.findLast(({ flight }) => matches(flight))?.flight ??
     Object.values(world.nodes)
       .flatMap(({ waiting }) => waiting)
-      .find(isMeant)
+      .find(matches)
   );
 }
 
@@ -102,7 +102,7 @@ export function silentNode(world: World, operation: Operation): NodeId | null {
 }
 
 /** Like `silentNode`, for the secondaries' commits, which belong to no operation. */
-export function silentAfterCommit(world: World, txn: Transaction): NodeId | null {
+export function silentAfterCommit(world: World, txn: TrackedTxn): NodeId | null {
   const { client } = txn;
   const locked = lockedKeys(txn);
   for (const { call, does, keys } of txn.calls) {

@@ -3,10 +3,10 @@
 
 import { t } from '../../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import { leadersOf, leaseOf, storesOf } from '../../topics/cluster/questions.ts';
+import { leadersOf, leaseOf, storesOf } from '../../topics/cluster/selectors.ts';
 import { groupsOf, holdsMajority, mapRegions } from '../../topics/cluster/region-map.ts';
 import { canServe } from '../../topics/cluster/store-status.ts';
-import { mishapWords } from '../../topics/network/link-words.ts';
+import { faultRateWords } from '../../topics/network/link-words.ts';
 import type { LinkState, NodeStatus } from '../../state/cluster.ts';
 import { duration, nameIn, namesIn, series } from '../../state/format.ts';
 import { linkKey, newLink, type World } from '../../state/world.ts';
@@ -22,7 +22,7 @@ import { holds } from '../../../tikv/rules/decide.ts';
  */
 const LEADER_ALONE = { holders: 1, voters: 3, leaderHasIt: true };
 
-export interface StoreHead {
+export interface ColumnHeader {
   readonly node: NodeId;
   readonly status: NodeStatus;
   readonly remark: StoreRemark | null;
@@ -63,11 +63,11 @@ export interface LinkFault {
   readonly words: string;
 }
 
-export const joins = ({ from, to }: LinkFault, a: NodeId, b: NodeId): boolean =>
+export const connects = ({ from, to }: LinkFault, a: NodeId, b: NodeId): boolean =>
   (from === a && to === b) || (from === b && to === a);
 
-export interface Columns {
-  readonly heads: readonly StoreHead[];
+export interface StoreColumns {
+  readonly heads: readonly ColumnHeader[];
   readonly groupedBy: 'nothing' | 'side' | 'zone';
   readonly groups: readonly StoreGroup[];
   /** The sides of a partition. Only stores on the same side can reach each other. */
@@ -83,7 +83,7 @@ export interface Columns {
  * Builds the store columns, grouped by side if the network is partitioned. Each side's caption says whether it has a
  * majority. If `only` is given, the captions consider that Region alone.
  */
-export function columnsOf(world: World, now: Micros, only: RegionId | null): Columns {
+export function columnsOf(world: World, now: Micros, only: RegionId | null): StoreColumns {
   const heads = storesOf(world).map((node) => ({
     node,
     status: world.nodes[node]?.status ?? 'down',
@@ -121,11 +121,12 @@ function sideOf(
   const side = {
     stores,
     ...(only !== null && { ability: abilityOf(world, now, stores, only) }),
-    actors: companyOf(world, stores),
+    actors: reachableActors(world, stores),
     captions: allCount ? [`${size} · ${can}`, can, size] : [can, size],
   };
   const everyone = Object.keys(world.nodes).length - storesOf(world).length;
-  if (groupsOf(world).every((each) => companyOf(world, each).length === everyone)) return side;
+  if (groupsOf(world).every((each) => reachableActors(world, each).length === everyone))
+    return side;
   const nodes = namesIn(world, side.actors);
   return { ...side, company: nodes === '' ? t('no client, no PD') : t('with {nodes}', { nodes }) };
 }
@@ -148,13 +149,15 @@ function abilityOf(
 }
 
 /** The nodes other than stores that have an open link to one of these stores. */
-const companyOf = (world: World, stores: readonly NodeId[]): NodeId[] =>
+const reachableActors = (world: World, stores: readonly NodeId[]): NodeId[] =>
   Object.values(world.nodes)
     .filter(({ kind }) => kind !== 'store')
     .map(({ id }) => id)
-    .filter((node) => stores.some((store) => ways(world, node, store).some(({ cut }) => !cut)));
+    .filter((node) =>
+      stores.some((store) => linksBetween(world, node, store).some(({ cut }) => !cut)),
+    );
 
-export const ways = ({ links }: World, a: NodeId, b: NodeId): LinkState[] =>
+export const linksBetween = ({ links }: World, a: NodeId, b: NodeId): LinkState[] =>
   [links[linkKey(a, b)], links[linkKey(b, a)]].filter((link) => link !== undefined);
 
 /**
@@ -168,13 +171,13 @@ export function faultsOf(
   const nodes = Object.keys(world.nodes);
   return nodes.flatMap((from, i) =>
     nodes.slice(i + 1).flatMap((to): LinkFault | [] => {
-      const links = ways(world, from, to).filter(({ cut, changed }) => cut || changed);
+      const links = linksBetween(world, from, to).filter(({ cut, changed }) => cut || changed);
       if (links.length === 0) return [];
       const drawn = shown(from, to);
       if (drawn === 'all') return [];
       const usual = newLink(world, from, to).latency;
       const words = faultWords(world, links, drawn ?? usual);
-      const isWorse = links.some((link) => link.latency > usual || mishapWords(link).length > 0);
+      const isWorse = links.some((link) => link.latency > usual || faultRateWords(link).length > 0);
       const tone = links.some(({ cut }) => cut) ? 'fault' : isWorse ? 'lock' : 'plain';
       return words === '' ? [] : { from, to, tone, words };
     }),
@@ -184,7 +187,7 @@ export function faultsOf(
 function faultWords(world: World, links: readonly LinkState[], usual: Micros): string {
   const said = links.map((link) => {
     const delay = link.latency === usual ? [] : [duration(link.latency)];
-    return link.cut ? t('cut') : series([...delay, ...mishapWords(link)]);
+    return link.cut ? t('cut') : series([...delay, ...faultRateWords(link)]);
   });
   if (said[0] === said[1]) return said[0] ?? '';
   return series(

@@ -1,21 +1,21 @@
 // Emphasizes the leaders in pictures about a transaction. Readers ask the leader, and repeating the same text on every
 // follower would bury it.
 
-import { withTiles, type Card, type OpenRows, type Tile } from './cards.ts';
+import { withTiles, type CardModel, type OpenRows, type TileModel } from './cards.ts';
 import type { Overview } from './stores-overview.ts';
 
 /** A follower keeps its own value and lock, and shows only why it differs from the leader. */
-const weak = (tile: Tile): Tile => ({
+const weak = (tile: TileModel): TileModel => ({
   ...tile,
   emphasis: 'weak',
   role: [],
-  news: tile.fate !== null || tile.state === 'memory' || tile.state === 'disk' ? tile.news : [],
+  news: tile.outcome !== null || tile.state === 'memory' || tile.state === 'disk' ? tile.news : [],
 });
 
-const strong = (tile: Tile): Tile => ({ ...tile, emphasis: 'strong' });
+const strong = (tile: TileModel): TileModel => ({ ...tile, emphasis: 'strong' });
 
 export function withEmphasis({ rows, cards }: OpenRows): OpenRows {
-  const isCopy = ({ status, region }: Card): boolean =>
+  const isCopy = ({ status, region }: CardModel): boolean =>
     status === 'follower' && cards.some((it) => it.region === region && it.status === 'leader');
   return { rows, cards: cards.map((card) => withTiles(card, isCopy(card) ? weak : strong)) };
 }

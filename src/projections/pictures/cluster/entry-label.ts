@@ -16,12 +16,12 @@ const LONGEST_KEY = 9;
 const clipped = (bytes: Bytes, most: number): string => clippedToLetters(shown(bytes), most);
 
 /** Clips a key or a value, so that a long one leaves space for the words around it. */
-export const brief = (bytes: Bytes): string => clipped(bytes, LONGEST_KEY);
+export const clipBytes = (bytes: Bytes): string => clipped(bytes, LONGEST_KEY);
 
 /** Returns the name of a single key, or the count of several. */
-export const briefKeys = (keys: readonly Bytes[]): string =>
+export const keysLabel = (keys: readonly Bytes[]): string =>
   keys.length === 1
-    ? brief(keys[0] ?? '')
+    ? clipBytes(keys[0] ?? '')
     : t('{count, plural, one {# key} other {# keys}}', { count: keys.length });
 
 const ADMIN_COMMANDS: Readonly<Record<string, () => string>> = {
@@ -51,13 +51,13 @@ const LABELS: ByType<EntryContent, string, [most: number]> = {
   cas: ({ key }, most) => t('swap {key}', { key: clipped(key, most) }),
   batch: ({ writes }) =>
     writes.every(([, value]) => value === null)
-      ? t('delete {keys}', { keys: briefKeys(writes.map(([key]) => key)) })
+      ? t('delete {keys}', { keys: keysLabel(writes.map(([key]) => key)) })
       : t('{count, plural, one {# write} other {# writes}}', { count: writes.length }),
   'delete-range': () => t('delete a range'),
   txn: ({ does, keys }) =>
     does === 'collect'
       ? t('collect garbage')
-      : t('{operation} {key}', { operation: TXN_STEPS[does](), key: briefKeys(keys) }),
+      : t('{operation} {key}', { operation: TXN_STEPS[does](), key: keysLabel(keys) }),
   // Rare commands use TiKV's name.
   admin: ({ command }) => ADMIN_COMMANDS[command]?.() ?? command,
 };
@@ -68,19 +68,19 @@ export const entryLabel = (content: EntryContent, most: number = LONGEST_KEY): s
 
 export const setupLabel = (): string => t('setup');
 
-export interface EntryFace {
+export interface EntryDisplay {
   readonly label: string;
   /** Set for Loom's setup entries, whose cells are gray. */
   readonly isSetup?: true;
 }
 
 /** Labels Loom's setup entries as such, so that they are not mistaken for the user's actions. */
-export const entryFace = (
+export const entryDisplay = (
   world: World,
   region: RegionId,
   entry: Omit<LogEntry, 'digest'>,
   most?: number,
-): EntryFace =>
+): EntryDisplay =>
   isSetupEntry(world, region, entry)
     ? { label: setupLabel(), isSetup: true }
     : { label: entryLabel(entry.content, most) };

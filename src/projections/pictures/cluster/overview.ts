@@ -6,19 +6,19 @@ import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { movesOf } from '../../state/pd.ts';
 import type { World } from '../../state/world.ts';
 import { clientCard } from './client-card.ts';
-import type { Move } from './parts.ts';
+import type { ReplicaMove } from './parts.ts';
 import { pdCard } from './pd-card.ts';
 import { FRESH_FOR } from './store-keys.ts';
-import { rowAt, tableOf } from './rows.ts';
+import { rowAt, replicaTableOf } from './rows.ts';
 import { storesOverview, type Overview } from './stores-overview.ts';
 import { zoneColumns } from './zone-columns.ts';
 import { pdMembers } from '../../topics/cluster/pd-group.ts';
-import type { Cast } from './cast.ts';
+import type { VisibleNodes } from './visible-nodes.ts';
 
-export type { Cast, Overview };
+export type { VisibleNodes, Overview };
 
 /** A finished move stays visible for a moment, so that the old replica does not just vanish. */
-function movesAt({ pd }: World, now: Micros): Move[] {
+function movesAt({ pd }: World, now: Micros): ReplicaMove[] {
   const done = pd.ended.filter(
     (it) => it.status === 'SUCCESS' && now < (it.endedAt ?? 0) + FRESH_FOR,
   );
@@ -35,18 +35,18 @@ export function overviewOf(
   world: World,
   now: Micros,
   only: RegionId | null,
-  cast: Cast = 'all',
+  visible: VisibleNodes = 'all',
 ): Overview {
   const stores = storesOverview(world, now, only);
-  const { rows } = tableOf(world);
+  const { rows } = replicaTableOf(world);
   const clients = Object.keys(world.clients).map((node) => clientCard(world, node, now));
   const inUse = clients.flatMap(({ keys }) => keys.map(({ space, key }) => boundOf(space, key)));
   const used = inUse.flatMap((bound) => rows[rowAt(rows, bound)]?.region ?? []);
-  const pd = cast === 'stores' ? null : pdCard(world, now);
-  const isPdNews = pd?.members.length !== 0 || pd.status !== 'up';
+  const pd = visible === 'stores' ? null : pdCard(world, now);
+  const isPdNotable = pd?.members.length !== 0 || pd.status !== 'up';
   const shown = {
-    clients: cast === 'stores' ? [] : clients,
-    pd: cast === 'all' || isPdNews ? pd : null,
+    clients: visible === 'stores' ? [] : clients,
+    pd: visible === 'all' || isPdNotable ? pd : null,
   };
   const members = shown.pd === null ? [] : pdMembers(world);
   return {

@@ -34,7 +34,7 @@ export type KeyState =
   | 'not-kept';
 
 /** The state and value of a key on one replica. */
-export interface HeldKey {
+export interface ReplicaKey {
   readonly state: KeyState;
   /** The applied value. It is null if there is none. */
   readonly value: Bytes | null;
@@ -44,7 +44,7 @@ export interface HeldKey {
 }
 
 /** A caption that describes a transaction's lock, commit record or rollback record on one replica's copy of a key. */
-export interface SmallPrint {
+export interface TileCaption {
   readonly kind: 'lock' | 'none' | 'commit' | 'rollback';
   /** The key was rolled back without ever having been locked. */
   readonly wasMissing?: boolean;
@@ -80,14 +80,14 @@ export type StoreRemark = Remark<
 >;
 
 /** A move of a Region's replica from one store to another, ordered by PD. */
-export interface Move {
+export interface ReplicaMove {
   readonly region: RegionId;
   readonly from: NodeId;
   readonly to: NodeId;
 }
 
 /** One step of a request or a transaction. */
-export interface Step {
+export interface ClientStep {
   readonly words: string;
   /** A shorter form of `words`, for narrow cards. */
   readonly shortWords: string;
@@ -98,7 +98,7 @@ export interface Step {
  * A line from a client's card. It leads to what the client is waiting for, to a lock with which it blocks another
  * client, or to a lock that it left behind when it died.
  */
-export interface Wait {
+export interface WaitLine {
   /** The meaning of the line. A `served` line is not a wait: it points to a store that answered a stale read locally. */
   readonly kind: 'no-answer' | 'waits' | 'holds' | 'left' | 'served';
   readonly words: string;
@@ -120,12 +120,12 @@ export interface ClientCard {
   /** The start timestamp of the transaction that `steps` describes, or null if there is none. */
   readonly startTs: number | null;
   /** The steps of the client's request or transaction, at most five. The list is empty before the first request. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly ClientStep[];
   /** Whether the card shows just one answer, in large type. */
   readonly isLarge?: boolean;
   /** Whether the client's newest open request has gone unanswered for three seconds. */
   readonly isLate?: boolean;
-  readonly waits: readonly Wait[];
+  readonly waits: readonly WaitLine[];
   /** The destination of the client's last request. */
   readonly asked?: { readonly store: NodeId; readonly region: RegionId };
   /** The keys that the client's request or transaction uses. */
@@ -151,7 +151,7 @@ export interface PdMember {
   readonly words: string;
 }
 
-export interface MessageLook {
+export interface MessageStyle {
   /** The message's label. It is null for heartbeats and routine reports, which are drawn as ticks. */
   readonly words: string | null;
   readonly tone: Tone;

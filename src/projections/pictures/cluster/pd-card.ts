@@ -10,22 +10,22 @@ import {
   pdMembers,
   pdNode,
 } from '../../topics/cluster/pd-group.ts';
-import { storesOf } from '../../topics/cluster/questions.ts';
+import { storesOf } from '../../topics/cluster/selectors.ts';
 import { canTalk } from '../../topics/cluster/reach.ts';
 import { evictedStores } from '../../topics/pd/evicted-stores.ts';
 import { canElect, memberWords } from '../../topics/pd/pd-group-words.ts';
 import { nameIn, nodeName, nodeNames } from '../../state/format.ts';
-import { movesOf, withoutRoom, type OperatorState } from '../../state/pd.ts';
+import { movesOf, storesAwaitingSpace, type OperatorState } from '../../state/pd.ts';
 import type { World } from '../../state/world.ts';
 import type { PdCard, PdMember, Tone } from './parts.ts';
 
 /** A refusal stays on the card for this long. */
-const REFUSAL_STAYS: Micros = 3_000_000;
+const REFUSAL_SHOWN_FOR: Micros = 3_000_000;
 
 export function pdCard(world: World, now: Micros): PdCard {
   const node = pdNode(world);
   const members = isPdGroup(world) ? pdMembers(world).map((each) => memberOf(world, each)) : [];
-  const [doing, tone] = doingOf(world, node, now);
+  const [doing, tone] = activityOf(world, node, now);
   return { node, status: world.nodes[node]?.status ?? 'down', doing, tone, members };
 }
 
@@ -38,7 +38,7 @@ function memberOf(world: World, node: NodeId): PdMember {
   return { node, name: nameIn(world, node), status, role, words };
 }
 
-function doingOf(world: World, node: NodeId, now: Micros): [string, Tone] {
+function activityOf(world: World, node: NodeId, now: Micros): [string, Tone] {
   const { pd } = world;
   if (pdLeader(world) === null) {
     if (!isPdGroup(world)) return [memberWords(world, node), 'fault'];
@@ -51,9 +51,9 @@ function doingOf(world: World, node: NodeId, now: Micros): [string, Tone] {
     ({ plan }) => !plan.steps.some((step) => step.type === 'MergeRegion' && step.isPassive),
   );
   if (oldest !== undefined) return [operatorWords(oldest, others.length), 'replication'];
-  if (pd.refused !== null && now - pd.refused.at < REFUSAL_STAYS)
+  if (pd.refused !== null && now - pd.refused.at < REFUSAL_SHOWN_FOR)
     return [t('refused a command'), 'fault'];
-  const stuck = withoutRoom(pd)[0]?.store.node;
+  const stuck = storesAwaitingSpace(pd)[0]?.store.node;
   if (stuck !== undefined)
     return [t('has no store for {store}’s replicas', { store: nodeName(stuck) }), 'lock'];
   const evicted = [...evictedStores(world)].map(storeNode);

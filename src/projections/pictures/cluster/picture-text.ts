@@ -5,7 +5,7 @@ import type { RegionId } from '../../../tikv/ids.ts';
 import { duration, nameIn, nodeName, nodeNames, series } from '../../state/format.ts';
 import { entryAt } from '../../state/log-window.ts';
 import type { World } from '../../state/world.ts';
-import { openRowsOf, timeLeft, type Card } from './cards.ts';
+import { openRowsOf, timeLeft, type CardModel } from './cards.ts';
 import type { Overview } from './overview.ts';
 
 /** One line per store about its replica of a Region, such as `S3, leader, term 6, log to 9, commit 9`. */
@@ -81,7 +81,7 @@ interface EntryLine {
   readonly isOpen: boolean;
 }
 
-export function logLines(world: World, { store, region, log }: Card): EntryLine[] {
+export function logLines(world: World, { store, region, log }: CardModel): EntryLine[] {
   const replica = world.replicas[store]?.[region];
   return log.flatMap(({ index, state, label }) => {
     const entry = replica && state !== 'missing' ? entryAt(replica.log, index) : null;
@@ -92,7 +92,7 @@ export function logLines(world: World, { store, region, log }: Card): EntryLine[
 }
 
 /** The election timer's line, which appears once the leader's heartbeats have stopped. */
-export function timerLine(world: World, { store, region }: Card): string[] {
+export function timerLine(world: World, { store, region }: CardModel): string[] {
   const replica = world.replicas[store]?.[region];
   const time = replica && timeLeft(world, replica, world.at, false);
   return time ? [t('asks in {time}', { time: duration(time.left) })] : [];

@@ -1,17 +1,17 @@
 // @ci
 import { expect, test } from 'vitest';
-import { labAfter, type Lab } from '../../../testing/harness/drivers/lab-after.ts';
+import { labAfter, type ClusterLab } from '../../../testing/harness/drivers/lab-after.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { clientCard } from './client-card.ts';
 import { entryLabel } from './entry-label.ts';
-import { isRoutine, messageLook } from './message-look.ts';
+import { isRoutine, messageStyle } from './message-style.ts';
 import { pdCard } from './pd-card.ts';
 import { leavingStore, regionRemarks, storeRemark } from './remarks.ts';
 import { zoneOf } from '../../topics/cluster/zone.ts';
 
 const BANK = ['begin', 'put ann 100', 'put zoe 100', 'commit', 1, 'split kim --txn', 4];
 
-function card({ world }: Lab, client = 'c1'): string[] {
+function card({ world }: ClusterLab, client = 'c1'): string[] {
   const { doing, steps, waits } = clientCard(world, client, world.at);
   return [
     doing,
@@ -20,19 +20,19 @@ function card({ world }: Lab, client = 'c1'): string[] {
   ];
 }
 
-const remarks = ({ world }: Lab): string[] =>
+const remarks = ({ world }: ClusterLab): string[] =>
   [...regionRemarks(world, world.at).values()].map(({ words }) => words);
-const pills = ({ world }: Lab): string[] =>
-  world.flights.flatMap((flight) => messageLook(world, flight).words ?? []);
+const pills = ({ world }: ClusterLab): string[] =>
+  world.flights.flatMap((flight) => messageStyle(world, flight).words ?? []);
 
 /** Everything that `look` finds within two seconds, in the order of first appearance. */
-async function watch(lab: Lab, look: (lab: Lab) => string[]): Promise<string[]> {
+async function watch(lab: ClusterLab, look: (lab: ClusterLab) => string[]): Promise<string[]> {
   const seen = new Set<string>();
   for (let i = 0; i < 200; i += 1) {
     await lab.pass(10_000);
     for (const each of look(lab)) seen.add(each);
     for (const flight of lab.world.flights)
-      expect(messageLook(lab.world, flight).words === null).toBe(isRoutine(flight));
+      expect(messageStyle(lab.world, flight).words === null).toBe(isRoutine(flight));
   }
   return [...seen];
 }

@@ -1,7 +1,7 @@
 // The picture agrees with the engines throughout storms. LOOM_STORMS sets how many run, and LOOM_SEED the first seed.
 
 import { afterAll, expect, test } from 'vitest';
-import { startInMemory } from '../../../lab/in-memory.ts';
+import { startInMemory } from '../../../lab/in-memory/in-memory.ts';
 import { Conductor } from '../../../sim/conductor.ts';
 import { planOf } from '../../../sim/recording.ts';
 import { NO_SPLITS } from '../../../storm/run/quiet-pd.ts';
@@ -10,7 +10,7 @@ import { memoryHosts } from '../../../sim/memory-hosts.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
 import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { runLostMajority } from '../../../storm/lost-majority/lost-majority.ts';
-import { runToBreach, type StormPlan } from '../../../storm/profiles/kinds.ts';
+import { runToViolation, type StormPlan } from '../../../storm/profiles/kinds.ts';
 import type { StormResult } from '../../../storm/run/storm-run.ts';
 import { runSwarmOnce } from '../../../storm/mixed/mixed-storm.ts';
 import { comparePicture } from '../../../testing/harness/oracles/picture-oracle.ts';
@@ -35,7 +35,7 @@ function runKind(
 ): Promise<StormResult> {
   if (kind === 'swarm') return runSwarmOnce(seed, []);
   if (kind === 'recovery') return runLostMajority({ seed, isRunOnce: true });
-  return runToBreach({ seed, profile: kind, seconds: kind === 'splits' ? 10 : 30, stores: 4 });
+  return runToViolation({ seed, profile: kind, seconds: kind === 'splits' ? 10 : 30, stores: 4 });
 }
 
 const count = process.env['LOOM_STORMS'];

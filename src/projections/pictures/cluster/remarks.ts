@@ -11,7 +11,7 @@ import { duration, nodeName, series } from '../../state/format.ts';
 import { movesOf, operatorOn } from '../../state/pd.ts';
 import type { Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
-import { hasLoad } from '../../topics/cluster/questions.ts';
+import { hasLoad } from '../../topics/cluster/selectors.ts';
 import { shortfallsOf, type Availability } from '../../topics/status/availability.ts';
 import { regionStatus, type RegionStatus } from '../../topics/status/region-status.ts';
 import type { RegionRemark, Remark, StoreRemark, Tone } from './parts.ts';
@@ -31,11 +31,11 @@ const remark = <Kind extends string>(
   share === undefined ? { kind, words, tone } : { kind, words, tone, share: Math.min(1, share) };
 
 /** Memoizes remarks, because hundreds of Regions share a few, and formatting a message costs more than a lookup. */
-type Once = (key: string | number, make: () => RegionRemark) => RegionRemark;
+type Memoize = (key: string | number, make: () => RegionRemark) => RegionRemark;
 
 export function regionRemarks(world: World, now: Micros): ReadonlyMap<RegionId, RegionRemark> {
   const made = new Map<string | number, RegionRemark>();
-  const once: Once = (key, make) => {
+  const once: Memoize = (key, make) => {
     const found = made.get(key) ?? make();
     made.set(key, found);
     return found;
@@ -57,7 +57,7 @@ export function regionRemarks(world: World, now: Micros): ReadonlyMap<RegionId, 
       leadRemark(status) ??
       changeRemark(leader, plans.get(id)) ??
       (showsHeat ? heatRemark(world, id) : null) ??
-      shortRemark(world, short.get(id), once) ??
+      missingVotersRemark(world, short.get(id), once) ??
       (fresh.has(id) ? remark('new', t('new'), 'commit') : null) ??
       (leader?.sleep.asleep ? remark('asleep', t('asleep'), 'plain') : null) ??
       fillRemark(world, id, once);
@@ -122,10 +122,10 @@ function heatRemark({ pd, regions }: World, id: RegionId): RegionRemark | null {
   return remark('hot', t('hot: {rate, number} B/s', { rate }), 'fault', rate / Math.max(1, total));
 }
 
-function shortRemark(
+function missingVotersRemark(
   world: World,
   short: Availability | undefined,
-  once: Once,
+  once: Memoize,
 ): RegionRemark | null {
   if (short === undefined) return null;
   const count = short.working.length;
@@ -147,7 +147,7 @@ function shortRemark(
 function fillRemark(
   { pd, settings, regions }: World,
   id: RegionId,
-  once: Once,
+  once: Memoize,
 ): RegionRemark | null {
   const flow = pd.flow[id];
   const state = regions[id];
@@ -192,7 +192,7 @@ export function storeRemark(world: World, store: NodeId): StoreRemark | null {
     return remark(kind, t('stopped by {culprit}', { culprit: culpritOf(world) }), 'fault');
   if (kind === 'down') return remark(kind, t('down'), 'fault');
   if (kind === 'paused') return remark(kind, t('paused'), 'lock');
-  const apart = apartRemark(world, store);
+  const apart = isolationRemark(world, store);
   const disk = node.diskFault.type === 'none' ? null : DISKS[node.diskFault.type]();
   // Repairing only one of these would not bring the store back, so show both.
   if (kind === 'disk-trouble' && apart && disk)
@@ -202,7 +202,7 @@ export function storeRemark(world: World, store: NodeId): StoreRemark | null {
   return clockRemark(node) ?? spaceRemark(world, node);
 }
 
-function apartRemark(world: World, store: NodeId): StoreRemark | null {
+function isolationRemark(world: World, store: NodeId): StoreRemark | null {
   const { kind } = statusInCluster(world, store);
   if (kind === 'cut-off') return remark(kind, t('cut off'), 'fault');
   if (kind === 'retiring') return remark(kind, t('retiring'), 'lock');

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
-import { leaderOf } from '../../topics/cluster/questions.ts';
+import { leaderOf } from '../../topics/cluster/selectors.ts';
 import type { MapKey } from '../../topics/pd/ordered-map.ts';
-import { heldKey, isListComplete, keysIn, keySpacesOf, lockedRegions } from './replica-keys.ts';
+import { replicaKey, isListComplete, keysIn, keySpacesOf, lockedRegions } from './replica-keys.ts';
 
 type Lab = Awaited<ReturnType<typeof labOf>>;
 
@@ -27,7 +27,7 @@ async function tilesAfter(lab: Lab, line: string, store: string, name: MapKey): 
   await runAll(lab, [line]);
   await conductor.advance(conductor.now + 8_000_000, () => {
     const held = Object.values(world.replicas[store]!).map((each) =>
-      heldKey(world, each, name, world.at),
+      replicaKey(world, each, name, world.at),
     );
     const { state, value, next } = held.find((each) => each.state !== 'absent') ?? held[0]!;
     const tile = `${state} ${value}${next === undefined ? '' : `→${next}`}`;

@@ -5,31 +5,31 @@ import { countWhile } from '../../../base/sorted.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { regionHolds, regionsOverlap, type Bounds } from '../../../tikv/raftstore/region.ts';
-import { isAlive, leaderOf, replicasOf } from '../../topics/cluster/questions.ts';
+import { isAlive, leaderOf, replicasOf } from '../../topics/cluster/selectors.ts';
 import { mapRegions, regionAt } from '../../topics/cluster/region-map.ts';
-import type { Own } from '../../state/copy-on-write.ts';
+import type { Writable } from '../../state/copy-on-write.ts';
 import { isVersion, type KeyVersions } from '../../state/mvcc.ts';
 import type { Replica } from '../../state/raft.ts';
 import { writesIn } from '../../state/recovery.ts';
 import { SETUP_TXN } from '../../state/samples.ts';
-import { rawRowsIn, rowAt, rowsIn, spaceOf, TXN_KEYS, type Row } from '../../state/stored.ts';
+import { rawRowsIn, rowAt, rowsIn, spaceOf, TXN_KEYS, type StoredRow } from '../../state/stored.ts';
 import { untilChange } from '../../state/until-change.ts';
 import type { StableWorld, World } from '../../state/world.ts';
 import type { MapKey } from '../../topics/pd/ordered-map.ts';
 import { isSetupEntry } from '../../topics/raft/setup-entry.ts';
 import { txnOf } from '../../topics/transactions/transaction.ts';
-import type { HeldKey, ListedKey } from './parts.ts';
+import type { ReplicaKey, ListedKey } from './parts.ts';
 import {
   FRESH_FOR,
-  isNews,
-  newsOf,
+  isFreshChange,
+  recentChangesOf,
   pendingOn,
   rowOn,
   undoneOn,
   untilInputsChange,
   valueIn,
   versionsOf,
-  waitingIn,
+  pendingValueIn,
 } from './store-keys.ts';
 
 type Holder = Replica & { readonly described: Bounds };
@@ -70,12 +70,12 @@ export const mayBeLost = (
       spaceOf(each.before) === name.space,
   );
 
-const lockIn = (row: Row | undefined): KeyVersions['lock'] =>
+const lockIn = (row: StoredRow | undefined): KeyVersions['lock'] =>
   row && 'lock' in row ? row.lock : null;
 
-const isPresent = (row: Row): boolean => lockIn(row) !== null || valueIn(row) !== null;
+const isPresent = (row: StoredRow): boolean => lockIn(row) !== null || valueIn(row) !== null;
 
-type Listed = Own<ListedKey>;
+type Listed = Writable<ListedKey>;
 
 const newListed = (space: MapKey['space'], key: Bytes): Listed => ({
   space,
@@ -88,7 +88,7 @@ const newListed = (space: MapKey['space'], key: Bytes): Listed => ({
 
 /** One replica's rows of one key space, in key order. */
 interface Column {
-  readonly rows: readonly Row[];
+  readonly rows: readonly StoredRow[];
   readonly range: Bounds;
   readonly isRunning: boolean;
 }
@@ -100,7 +100,7 @@ export function keysIn(world: World, range: Bounds): readonly ListedKey[] {
   const holders = holdersIn(world, range);
   const [raw = [], txn = []] = (['raw', 'txn'] as const).map((space) => {
     const columns = holders.map(({ store, described }): Column => {
-      const rows: Row[] =
+      const rows: StoredRow[] =
         space === 'raw'
           ? rawRowsIn(world.stored[store]!.raw, range)
           : rowsIn(versionsOf(world, store), range);
@@ -145,7 +145,7 @@ function mergeColumns(columns: readonly Column[]): ListedKey[] {
   const listed: ListedKey[] = [];
   const cursors = columns.map((column) => ({ column, place: 0 }));
   for (;;) {
-    let first: Row | undefined;
+    let first: StoredRow | undefined;
     for (const { column, place } of cursors) {
       const row = column.rows[place];
       if (row !== undefined && (first === undefined || row.key < first.key)) first = row;
@@ -179,8 +179,8 @@ export const isListComplete = (world: World, range: Bounds): boolean =>
   );
 
 /** A converted sample appears as one key. A replica shows the raw value until it has a version, with no conversion highlight. */
-export function heldKey(world: World, replica: Replica, name: MapKey, now: Micros): HeldKey {
-  const held = heldInSpace(world, replica, name, now);
+export function replicaKey(world: World, replica: Replica, name: MapKey, now: Micros): ReplicaKey {
+  const held = replicaKeyInSpace(world, replica, name, now);
   const { space, key } = name;
   if (space === 'raw' || !world.samples.converted.includes(key)) return held;
   const isSetup = (startTs: number | 'max'): boolean => txnOf(world, startTs)?.name === SETUP_TXN;
@@ -189,7 +189,7 @@ export function heldKey(world: World, replica: Replica, name: MapKey, now: Micro
     const news = held.state === 'committed' ? version : held.lock;
     return news && isSetup(news.startTs) ? { state: 'applied', value: held.value } : held;
   }
-  const { value } = heldInSpace(world, replica, { space: 'raw', key }, now);
+  const { value } = replicaKeyInSpace(world, replica, { space: 'raw', key }, now);
   return value === null ? held : { state: 'applied', value };
 }
 
@@ -197,10 +197,10 @@ export function heldKey(world: World, replica: Replica, name: MapKey, now: Micro
 export const isKeyKnown = (world: World, replica: Replica, name: MapKey): boolean =>
   hasData(world, replica) &&
   regionHolds(replica.described, boundOf(name.space, name.key)) &&
-  heldInSpace(world, replica, name, world.at).state !== 'not-kept';
+  replicaKeyInSpace(world, replica, name, world.at).state !== 'not-kept';
 
 /** A key whose value is not retained still has its `lock` and `next`, if those are known. */
-function heldInSpace(world: World, replica: Replica, name: MapKey, now: Micros): HeldKey {
+function replicaKeyInSpace(world: World, replica: Replica, name: MapKey, now: Micros): ReplicaKey {
   const { space, key } = name;
   const { store } = replica;
   const bound = boundOf(space, key);
@@ -216,7 +216,7 @@ function heldInSpace(world: World, replica: Replica, name: MapKey, now: Micros):
     versions?.writes.find(isVersion)?.writeType === 'Delete' ||
     !(versions?.dropped || world.stored[store]!.gaps.some((gap) => regionHolds(gap, bound)));
   if (versions?.lock) {
-    const next = waitingIn(versions);
+    const next = pendingValueIn(versions);
     const lock = {
       startTs: Number(versions.lock.startTs),
       isPrimary: versions.lock.primary === key,
@@ -250,11 +250,13 @@ function heldInSpace(world: World, replica: Replica, name: MapKey, now: Micros):
   return { state: value === null ? 'absent' : isFresh ? 'committed' : 'applied', value };
 }
 
-function isJustCommitted(world: World, store: NodeId, row: Row, now: Micros): boolean {
+function isJustCommitted(world: World, store: NodeId, row: StoredRow, now: Micros): boolean {
   const { key, changedAt } = row;
   const isRecent = now < changedAt + FRESH_FOR;
-  const first = isRecent ? newsOf(world)['lock' in row ? 'commit' : 'raw'].get(key) : undefined;
-  const content = isNews(world, store, changedAt, first) ? first?.content : undefined;
+  const first = isRecent
+    ? recentChangesOf(world)['lock' in row ? 'commit' : 'raw'].get(key)
+    : undefined;
+  const content = isFreshChange(world, store, changedAt, first) ? first?.content : undefined;
   if (!('lock' in row))
     return (
       first !== undefined &&
@@ -270,7 +272,7 @@ function isJustCommitted(world: World, store: NodeId, row: Row, now: Micros): bo
     const theirs = rowAt(versionsOf(world, other), key);
     if (theirs === undefined) return false;
     const owner =
-      waitingIn(theirs) === undefined
+      pendingValueIn(theirs) === undefined
         ? undefined
         : world.transactions.list.findLast((txn) => txn.startTs === theirs.lock?.startTs);
     return (

@@ -10,7 +10,7 @@ import { t } from '../../../language/translate.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { boundOf, upperBoundOf, type KeySpace } from '../../../tikv/raftstore/key-space.ts';
 import type { Bounds, Region } from '../../../tikv/raftstore/region.ts';
-import { isAlive, storesOf } from '../../topics/cluster/questions.ts';
+import { isAlive, storesOf } from '../../topics/cluster/selectors.ts';
 import {
   keyText,
   mapped,
@@ -24,14 +24,14 @@ import { untilChange } from '../../state/until-change.ts';
 import type { StableWorld } from '../../state/world.ts';
 import { keySpacesOf } from './replica-keys.ts';
 
-export interface Row extends Bounds {
+export interface RangeRow extends Bounds {
   readonly region: RegionId;
   /** The row's key space, or null unless the cluster has keys or boundaries of both kinds. */
   readonly space: KeySpace | null;
 }
 
-export interface Table {
-  readonly rows: readonly Row[];
+export interface ReplicaTable {
+  readonly rows: readonly RangeRow[];
   /** For each store, its replica in each row. A replica that has missed a split is in several rows. */
   readonly replicas: ReadonlyMap<NodeId, readonly (Replica | undefined)[]>;
 }
@@ -49,7 +49,7 @@ export const replicasOn = (world: StableWorld, store: NodeId): Replica[] =>
 export const rowAt = (rows: readonly Bounds[], bound: Bytes): number =>
   countWhile(rows, ({ startKey }) => startKey <= bound) - 1;
 
-export const tableOf = untilChange((world): Table => {
+export const replicaTableOf = untilChange((world): ReplicaTable => {
   const rows = rowsOf(world);
   const firstRows = new Map(rows.map(({ startKey }, i) => [startKey, i]));
   const columnOf = (store: NodeId): (Replica | undefined)[] => {
@@ -60,7 +60,7 @@ export const tableOf = untilChange((world): Table => {
       const first = firstRows.get(range.startKey) ?? Math.max(0, rowAt(rows, range.startKey));
       for (let i = first, row = rows[i]; row !== undefined; row = rows[++i]) {
         if (range.endKey !== '' && row.startKey >= range.endKey) break;
-        if (claimOf(replica, row) > claimOf(column[i], row)) column[i] = replica;
+        if (priorityOf(replica, row) > priorityOf(column[i], row)) column[i] = replica;
       }
     }
     return column;
@@ -69,10 +69,10 @@ export const tableOf = untilChange((world): Table => {
 });
 
 /** A message can create an empty replica of a new Region while the store's old replica still holds those keys. */
-const claimOf = (replica: Replica | undefined, { region }: Row): number =>
+const priorityOf = (replica: Replica | undefined, { region }: RangeRow): number =>
   replica === undefined ? -1 : 2 * Number(replica.initialized) + Number(replica.region === region);
 
-function rowsOf(world: StableWorld): Row[] {
+function rowsOf(world: StableWorld): RangeRow[] {
   const regions = mapRegions(world).map(({ region }) => region);
   const borders = new Set(regions.map(({ startKey }) => startKey));
   if (borders.size === 0) return [];
@@ -87,7 +87,7 @@ function rowsOf(world: StableWorld): Row[] {
   if (hasBoth && !known.some((bound) => bound >= RAW_END && bound <= TXN_START))
     known.push(RAW_END);
   const starts = known.toSorted();
-  return starts.flatMap((startKey, i): Row | [] => {
+  return starts.flatMap((startKey, i): RangeRow | [] => {
     const region = regions[rowAt(regions, startKey)];
     if (region === undefined) return [];
     const space = hasBoth ? (startKey < RAW_END ? 'raw' : 'txn') : null;
@@ -98,7 +98,7 @@ function rowsOf(world: StableWorld): Row[] {
 /** A Region's bounds for text outside the rows, where no caption shows their key space. */
 export function endsOf(world: StableWorld, region: Region): Pick<MappedRegion, 'from' | 'to'> {
   const { from, to } = mapped(region);
-  return tableOf(world).rows[0]?.space
+  return replicaTableOf(world).rows[0]?.space
     ? { from: withKind(region.startKey, from), to: withKind(region.endKey, to) }
     : { from, to };
 }

@@ -4,13 +4,13 @@
 import type { Bytes } from '../../../base/bytes.ts';
 import { countWhile } from '../../../base/sorted.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
-import { isAlive } from '../../topics/cluster/questions.ts';
+import { isAlive } from '../../topics/cluster/selectors.ts';
 import type { MapKey } from '../../topics/pd/ordered-map.ts';
-import { entriesAfter, loggedWrites, type Written } from '../../topics/raft/logged-writes.ts';
+import { entriesAfter, loggedWrites, type LoggedWrite } from '../../topics/raft/logged-writes.ts';
 import { isVersion, newestValue, type KeyVersions } from '../../state/mvcc.ts';
 import type { Replica } from '../../state/raft.ts';
 import type { AppliedEntry } from '../../state/recovery.ts';
-import { pageOf, rowAt, type Row } from '../../state/stored.ts';
+import { pageOf, rowAt, type StoredRow } from '../../state/stored.ts';
 import { untilChange } from '../../state/until-change.ts';
 import type { StableWorld, World } from '../../state/world.ts';
 
@@ -37,14 +37,14 @@ export function untilInputsChange<Answer>(): (
   inputs: readonly unknown[],
   work: () => Answer,
 ) => Answer {
-  const kept = new Map<string, readonly [readonly unknown[], Answer]>();
+  const cache = new Map<string, readonly [readonly unknown[], Answer]>();
   return (name, inputs, work) => {
-    const known = kept.get(name);
+    const known = cache.get(name);
     if (known?.[0].length === inputs.length && known[0].every((each, i) => each === inputs[i]))
       return known[1];
-    if (kept.size > ANSWERS_KEPT) kept.clear();
+    if (cache.size > ANSWERS_KEPT) cache.clear();
     const answer = work();
-    kept.set(name, [inputs.slice(), answer]);
+    cache.set(name, [inputs.slice(), answer]);
     return answer;
   };
 }
@@ -57,24 +57,25 @@ export const versionsOf = forEachUntilChange(({ transactions }, store: NodeId) =
   return sortedRows(store, rows, () => rows.toSorted((a, b) => (a.key < b.key ? -1 : 1)));
 });
 
-export function rowOn(world: World, store: NodeId, { space, key }: MapKey): Row | undefined {
+export function rowOn(world: World, store: NodeId, { space, key }: MapKey): StoredRow | undefined {
   const pages = world.stored[store]?.raw ?? [];
-  return rowAt<Row>(
+  return rowAt<StoredRow>(
     space === 'txn' ? versionsOf(world, store) : (pages[pageOf(pages, key)] ?? []),
     key,
   );
 }
 
-export const valueIn = (row: Row): Bytes | null => ('lock' in row ? newestValue(row) : row.value);
+export const valueIn = (row: StoredRow): Bytes | null =>
+  'lock' in row ? newestValue(row) : row.value;
 
 /** The value pending under the lock: null for a delete, or undefined if the lock changes nothing. */
-export function waitingIn({ lock, values }: KeyVersions): Bytes | null | undefined {
+export function pendingValueIn({ lock, values }: KeyVersions): Bytes | null | undefined {
   if (lock?.lockType !== 'Put') return lock?.lockType === 'Delete' ? null : undefined;
   return lock.shortValue ?? values.find(({ startTs }) => startTs === lock.startTs)?.value;
 }
 
 /** The items of a time-ordered list that are within `span` of its last item. */
-function endOf<Each extends { readonly at: Micros }>(list: readonly Each[], span: Micros): Each[] {
+function tailOf<Each extends { readonly at: Micros }>(list: readonly Each[], span: Micros): Each[] {
   return list.slice(countWhile(list, ({ at }) => at < list.at(-1)!.at - span));
 }
 
@@ -82,23 +83,23 @@ function endOf<Each extends { readonly at: Micros }>(list: readonly Each[], span
  * The newest write, commit and rollback of each key, as the first store applied them. This distinguishes a new change
  * from a replica catching up.
  */
-export const newsOf = untilChange(({ recovery }) => {
-  const news = {
+export const recentChangesOf = untilChange(({ recovery }) => {
+  const recent = {
     raw: new Map<Bytes, AppliedEntry>(),
     commit: new Map<Bytes, AppliedEntry>(),
     rollback: new Map<Bytes, AppliedEntry>(),
   };
-  for (const entry of endOf(recovery.applied, 2 * FRESH_FOR)) {
+  for (const entry of tailOf(recovery.applied, 2 * FRESH_FOR)) {
     const { content, before } = entry;
-    for (const [key] of before) news.raw.set(key, entry);
+    for (const [key] of before) recent.raw.set(key, entry);
     if (content.type === 'txn' && (content.does === 'commit' || content.does === 'rollback'))
-      for (const key of content.keys) news[content.does].set(key, entry);
+      for (const key of content.keys) recent[content.does].set(key, entry);
   }
-  return news;
+  return recent;
 });
 
 /** Whether the store applied the entry at `at` soon after the first store did, rather than again after a restart. */
-export const isNews = (
+export const isFreshChange = (
   world: StableWorld,
   store: NodeId,
   at: Micros,
@@ -112,9 +113,9 @@ export const isNews = (
 type BySpace<Each> = Readonly<Record<MapKey['space'], ReadonlyMap<Bytes, Each>>>;
 
 /** The newest write to each key that is in the replica's log but not yet applied. */
-export const pendingOn = forEachUntilChange((world, replica: Replica): BySpace<Written> => {
+export const pendingOn = forEachUntilChange((world, replica: Replica): BySpace<LoggedWrite> => {
   const entries = entriesAfter(world, replica, replica.applied);
-  const txn = new Map<Bytes, Written>();
+  const txn = new Map<Bytes, LoggedWrite>();
   for (const entry of entries) {
     const { content } = entry;
     if (content.type !== 'txn' || content.does !== 'prewrite') continue;
@@ -134,10 +135,10 @@ export interface Undone {
 
 const rolledBackOn = forEachUntilChange((world, store: NodeId) => {
   const undone = new Map<Bytes, Undone>();
-  const { rollback } = newsOf(world);
-  for (const { before, at } of endOf(world.stored[store]?.changes ?? [], FRESH_FOR)) {
-    if (!('lock' in before) || !isNews(world, store, at, rollback.get(before.key))) continue;
-    const value = waitingIn(before);
+  const { rollback } = recentChangesOf(world);
+  for (const { before, at } of tailOf(world.stored[store]?.changes ?? [], FRESH_FOR)) {
+    if (!('lock' in before) || !isFreshChange(world, store, at, rollback.get(before.key))) continue;
+    const value = pendingValueIn(before);
     const row = rowAt(versionsOf(world, store), before.key);
     const isUnchanged =
       row?.lock === null &&

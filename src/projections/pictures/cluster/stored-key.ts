@@ -4,7 +4,7 @@
 import type { Bytes } from '../../../base/bytes.ts';
 import { storeNode, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import { boundOf, type KeySpace } from '../../../tikv/raftstore/key-space.ts';
-import { leaderOf, replicasOf } from '../../topics/cluster/questions.ts';
+import { leaderOf, replicasOf } from '../../topics/cluster/selectors.ts';
 import { mapRegions, regionAt } from '../../topics/cluster/region-map.ts';
 import { isKeyKnown } from './replica-keys.ts';
 import { entryAt } from '../../state/log-window.ts';
@@ -30,7 +30,7 @@ export function storedKey(world: World, space: KeySpace, key: Bytes): StoredKey 
     (replica) =>
       replica !== null &&
       replica.applied >= applied &&
-      !undoes(world, { region, index: replica.applied, term: termAt(replica) }) &&
+      !isEntryLost(world, { region, index: replica.applied, term: termAt(replica) }) &&
       isKeyKnown(world, replica, { space, key }),
   )?.store;
   if (store === undefined) return null;
@@ -47,7 +47,7 @@ export function storedKey(world: World, space: KeySpace, key: Bytes): StoredKey 
 const termAt = ({ log, applied, term }: Replica): number => entryAt(log, applied)?.term ?? term;
 
 /** Whether an applied entry is lost, because every disk that had it is destroyed or a later leader lacks it. */
-export function undoes(
+export function isEntryLost(
   world: World,
   { region, index, term }: { region: RegionId; index: number; term: number },
 ): boolean {

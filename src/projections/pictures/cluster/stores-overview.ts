@@ -2,19 +2,19 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import { hasManyRegions, isAlive } from '../../topics/cluster/questions.ts';
+import { hasManyRegions, isAlive } from '../../topics/cluster/selectors.ts';
 import { replicaStatus, type ReplicaStatus } from '../../topics/raft/replica-status.ts';
 import type { World } from '../../state/world.ts';
 import { alarmsOf } from '../../topics/status/alarms.ts';
-import { columnsOf, type Columns } from './columns.ts';
-import type { ClientCard, Move, PdCard, RegionRemark, Remark } from './parts.ts';
+import { columnsOf, type StoreColumns } from './columns.ts';
+import type { ClientCard, ReplicaMove, PdCard, RegionRemark, Remark } from './parts.ts';
 import { regionRemarks } from './remarks.ts';
 import { lockedRegions } from './replica-keys.ts';
-import { tableOf, type Row } from './rows.ts';
+import { replicaTableOf, type RangeRow } from './rows.ts';
 import type { TrafficPicture } from './traffic-picture.ts';
 import type { TopicName } from '../views/view-row.ts';
 
-export interface Overview extends Columns {
+export interface Overview extends StoreColumns {
   /** Whether the picture shows the whole cluster, one Region of several, or the only Region. */
   readonly scope: 'cluster' | 'one-region' | 'only-region';
   readonly topic?: TopicName;
@@ -23,8 +23,8 @@ export interface Overview extends Columns {
   readonly minor?: readonly NodeId[];
   readonly clients: readonly ClientCard[];
   readonly pd: PdCard | null;
-  readonly moves?: readonly Move[];
-  readonly rows: readonly Row[];
+  readonly moves?: readonly ReplicaMove[];
+  readonly rows: readonly RangeRow[];
   readonly remarks: Readonly<Record<RegionId, RegionRemark>>;
   /** For each store, the status of its replica in each row. */
   readonly stripes: Readonly<Record<NodeId, readonly (ReplicaStatus | null)[]>>;
@@ -41,7 +41,7 @@ const EVENTFUL: readonly RegionRemark['kind'][] = ['frozen', 'splitting', 'movin
 
 /** If `only` is set, the overview contains just that Region's rows. */
 export function storesOverview(world: World, now: Micros, only: RegionId | null): Overview {
-  const table = tableOf(world);
+  const table = replicaTableOf(world);
   const shown = <T>(list: readonly T[]): readonly T[] =>
     only === null ? list : list.filter((_, i) => table.rows[i]?.region === only);
   const stripes = [...table.replicas].map(([store, column]) => {

@@ -3,12 +3,12 @@
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import { series, shown } from '../../state/format.ts';
-import type { Tile } from './cards.ts';
+import type { TileModel } from './cards.ts';
 
 export const nextWords = (next: Bytes | null): string =>
   next === null ? t('deleted') : shown(next);
 
-const lockWords = ({ lock, owner, print, check }: Tile): (string | false)[] => [
+const lockWords = ({ lock, owner, print, check }: TileModel): (string | false)[] => [
   owner !== null && t('locked by {owner}', { owner }),
   lock?.isPrimary === true && print?.kind !== 'lock' && t('primary'),
   ...(print?.lines ?? []).flatMap((wordings) => wordings.slice(0, 1)),
@@ -16,7 +16,7 @@ const lockWords = ({ lock, owner, print, check }: Tile): (string | false)[] => [
 ];
 
 /** Returns text such as `zoe, 100, locked by A`. */
-export function spokenTile(tile: Tile): string {
+export function spokenTile(tile: TileModel): string {
   const { key, state, value, next = null, instead } = tile;
   const change = nextWords(next);
   const parts = [
@@ -32,7 +32,7 @@ export function spokenTile(tile: Tile): string {
 }
 
 /** Returns text such as `ann = 100 → 70, locked by A, primary`. */
-export function tileLine(tile: Tile): string {
+export function tileLine(tile: TileModel): string {
   const { key, state, value, next } = tile;
   const held = state === 'not-kept' ? t('not kept') : value === null ? '–' : shown(value);
   const change = next !== undefined && state !== 'undone' ? ` → ${nextWords(next)}` : '';
@@ -50,11 +50,11 @@ export function valuesOf({
   value,
   next,
   instead,
-  fate,
+  outcome,
   isNextRead,
   isCalm,
-}: Tile): Record<'before' | 'main' | 'after', string> {
-  if (fate === 'decided' || isNextRead)
+}: TileModel): Record<'before' | 'main' | 'after', string> {
+  if (outcome === 'decided' || isNextRead)
     return {
       before: value === null || isCalm ? '' : `${shown(value)}→`,
       main: nextWords(next ?? null),

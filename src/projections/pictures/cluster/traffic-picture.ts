@@ -7,13 +7,13 @@ import { SECOND, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import type { NodeStatus } from '../../state/cluster.ts';
 import type { ReplicaCounts } from '../../state/traffic.ts';
 import type { World } from '../../state/world.ts';
-import { isAlive, storesOf } from '../../topics/cluster/questions.ts';
+import { isAlive, storesOf } from '../../topics/cluster/selectors.ts';
 import { currentWaits } from '../../topics/traffic/current-waits.ts';
 import { trafficLoad } from '../../topics/traffic/loads.ts';
 import { measureTraffic } from '../../topics/traffic/measure.ts';
 
 /** The client whose load the clients' card shows. */
-export interface Sender {
+export interface TrafficSender {
   readonly client: NodeId;
   readonly status: NodeStatus;
   /** Traffic that has stopped keeps its load, so that it can start again. */
@@ -43,7 +43,7 @@ export interface StoreTraffic extends ReplicaCounts {
 }
 
 export interface TrafficPicture {
-  readonly sender: Sender | null;
+  readonly sender: TrafficSender | null;
   /** A request's cost in milliseconds. At 0, the stores have no bars and no queues. */
   readonly cost: number;
   /** Stores that are down are omitted. */
@@ -98,7 +98,7 @@ function storeTraffic(world: World, store: NodeId, keys: readonly Bytes[] = []):
 }
 
 /** Picks the load to show. Traffic has priority because it has controls, followed by the fastest load. */
-function senderOf(world: World): Sender | null {
+function senderOf(world: World): TrafficSender | null {
   const [fastest] = Object.values(world.clients)
     .flatMap(({ node, load }) => (load ? { client: node, load: load.load } : []))
     .toSorted((a, b) => b.load.rate - a.load.rate);

@@ -8,15 +8,15 @@ import { isVersion, type KeyVersions, type LockRow } from '../../state/mvcc.ts';
 import type { Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
 import type { MapKey } from '../../topics/pd/ordered-map.ts';
-import { versionsOfKey } from '../../topics/transactions/key-home.ts';
+import { versionsOfKey } from '../../topics/transactions/key-lookup.ts';
 import { settledRead } from '../../topics/transactions/read-at.ts';
 import { expiryOf, txnOf } from '../../topics/transactions/transaction.ts';
 import { txnLabel } from '../../topics/transactions/txn-words.ts';
-import { isAlive } from '../../topics/cluster/questions.ts';
-import { brief } from './entry-label.ts';
-import type { Fate } from './fate.ts';
+import { isAlive } from '../../topics/cluster/selectors.ts';
+import { clipBytes } from './entry-label.ts';
+import type { WriteOutcome } from './write-outcome.ts';
 import type { KeyState } from './parts.ts';
-import { pendingOn, rowOn, waitingIn } from './store-keys.ts';
+import { pendingOn, rowOn, pendingValueIn } from './store-keys.ts';
 
 /** Each list has several wordings, the longest first. */
 export interface TxnNotes {
@@ -41,19 +41,19 @@ export function txnNotes(
   world: World,
   now: Micros,
   replica: Replica,
-  tile: MapKey & { readonly state: KeyState; readonly fate: Fate | null },
+  tile: MapKey & { readonly state: KeyState; readonly outcome: WriteOutcome | null },
 ): TxnNotes {
-  const { space, state, fate } = tile;
+  const { space, state, outcome } = tile;
   const row = space === 'txn' ? rowOn(world, replica.store, tile) : undefined;
   if (row === undefined || !('lock' in row)) return NO_NOTES;
   if (state === 'locked' && row.lock !== null) {
     const { key, lock } = row;
     const isPrimary = lock.primary === key;
-    if (fate !== null) return { ...NO_NOTES, news: [t('about to unlock'), t('unlocking')] };
+    if (outcome !== null) return { ...NO_NOTES, news: [t('about to unlock'), t('unlocking')] };
     return {
       decides: isPrimary,
       role: lockRole(lock, isPrimary),
-      ...lockNews(world, now, row, lock),
+      ...lockStatus(world, now, row, lock),
     };
   }
   if (state === 'undone') return { ...NO_NOTES, news: [t('rolled back')] };
@@ -83,12 +83,12 @@ const decidingRole = (): string[] => [
 function lockRole(lock: LockRow, isPrimary: boolean): string[] {
   if (isPrimary)
     return lock.useAsyncCommit ? [t('its lock lists all keys'), t('primary')] : decidingRole();
-  const primary = brief(lock.primary);
+  const primary = clipBytes(lock.primary);
   return [t('lock says: ask {primary}', { primary }), t('ask {primary}', { primary })];
 }
 
 /** A lock's TTL is shown once it has expired or its client has abandoned it. */
-function lockNews(
+function lockStatus(
   world: World,
   now: Micros,
   row: KeyVersions,
@@ -104,14 +104,14 @@ function lockNews(
   const seconds = Math.ceil((expiryOf(world, lock) - now) / 1_000_000);
   if (seconds > 0 && !isLeft) return { news: [locked] };
   // Readers never see a lock that only a lagging replica still has.
-  const isMet = versionsOfKey(world, row.key)?.lock?.startTs === lock.startTs;
+  const isVisible = versionsOfKey(world, row.key)?.lock?.startTs === lock.startTs;
   // Past the commit point, a reader commits the key immediately, so the TTL no longer matters.
   const read =
-    isMet && owner?.committedAt && !lock.useAsyncCommit
+    isVisible && owner?.committedAt && !lock.useAsyncCommit
       ? settledRead(world, row, Number.MAX_SAFE_INTEGER).value
       : null;
-  if (read !== null && read === waitingIn(row)) {
-    const counts = t('counts as {value}', { value: brief(read) });
+  if (read !== null && read === pendingValueIn(row)) {
+    const counts = t('counts as {value}', { value: clipBytes(read) });
     return { news: [`${locked} · ${counts}`, counts], isNextRead: true };
   }
   const life = seconds > 0 ? t('expires in {seconds} s', { seconds }) : t('expired');
@@ -125,7 +125,7 @@ function commitNotes(world: World, { key, writes }: KeyVersions, state: KeyState
   const txn = world.transactions.list.findLast(({ keys }) => keys.length > 0);
   const isPrimary = txn?.primary === key && txn.startTs === newest?.startTs;
   if (state === 'applied') return { ...NO_NOTES, decides: isPrimary };
-  const was = before.shortValue ? [t('was {value}', { value: brief(before.shortValue) })] : [];
+  const was = before.shortValue ? [t('was {value}', { value: clipBytes(before.shortValue) })] : [];
   return {
     decides: isPrimary,
     role: isPrimary && txn.path === '2pc' && txn.keys.length > 1 ? decidingRole() : [],

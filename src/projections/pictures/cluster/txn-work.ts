@@ -5,10 +5,10 @@ import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import type { ClientOutcome, MoveRequest } from '../../../tikv/client/request.ts';
 import { isPdNode, type NodeId } from '../../../tikv/ids.ts';
-import { isAlive, operation as operationOf } from '../../topics/cluster/questions.ts';
+import { isAlive, operation as operationOf } from '../../topics/cluster/selectors.ts';
 import type { Operation } from '../../state/clients.ts';
 import { capital, listed } from '../../state/format.ts';
-import type { Transaction } from '../../state/mvcc.ts';
+import type { TrackedTxn } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import { attemptsOf, keysEnded, lockedKeys } from '../../topics/transactions/transaction.ts';
 import { valuesRead } from '../../topics/transactions/values-read.ts';
@@ -19,26 +19,30 @@ import {
   silentAfterCommit,
   silentNode,
 } from './client-waits.ts';
-import { brief, briefKeys } from './entry-label.ts';
-import type { ClientCard, Step, Wait } from './parts.ts';
+import { clipBytes, keysLabel } from './entry-label.ts';
+import type { ClientCard, ClientStep, WaitLine } from './parts.ts';
 import {
   isIdle,
   moveStages,
   stageNames,
   txnStages,
-  type Stage,
+  type TxnStage,
 } from '../../topics/transactions/stages.ts';
 
-export type Work = Omit<ClientCard, 'node' | 'status'>;
+export type ClientWork = Omit<ClientCard, 'node' | 'status'>;
 
-export const stepOf = (words: string, state: Step['state'], shortWords = words): Step => ({
+export const clientStep = (
+  words: string,
+  state: ClientStep['state'],
+  shortWords = words,
+): ClientStep => ({
   words: capital(words),
   shortWords: capital(shortWords),
   state,
 });
 
 export const fewKeys = (keys: readonly Bytes[]): string =>
-  keys.length === 2 ? listed(keys.map(brief)) : briefKeys(keys);
+  keys.length === 2 ? listed(keys.map(clipBytes)) : keysLabel(keys);
 
 const FAILURES: Readonly<Record<string, () => string>> = {
   WriteConflict: () => t('write conflict'),
@@ -58,7 +62,7 @@ export const failureNote = ({ why }: Extract<ClientOutcome, { status: 'failed' }
 
 /** The status of a transaction's first unfinished stage, with an optional note such as “waiting”. */
 interface Progress {
-  readonly state: Step['state'];
+  readonly state: ClientStep['state'];
   readonly note?: string;
 }
 
@@ -66,7 +70,7 @@ interface Subject {
   readonly client: NodeId;
   readonly move: MoveRequest | null;
   /** The transaction to describe, or null while a `move` request is still waiting for its start timestamp. */
-  readonly txn: Transaction | null;
+  readonly txn: TrackedTxn | null;
   /**
    * The client operation that last worked on the transaction. It is null if `World` no longer keeps that operation, if
    * the operation has retried with a new transaction, or if an external program runs the transaction.
@@ -75,25 +79,25 @@ interface Subject {
 }
 
 /** Describes a transaction for its client's card, with one step for each stage. */
-export function txnWork(world: World, txn: Transaction): Work {
+export function txnWork(world: World, txn: TrackedTxn): ClientWork {
   const { client, move, lastOp } = txn;
   const last = operationOf(world, lastOp);
   const operation = last && move && attemptsOf(world, last).at(-1) !== txn ? null : last;
   return workOf(world, { client, move, txn, operation }, txnStages(world, txn));
 }
 
-export const startingWork = (world: World, operation: Operation, move: MoveRequest): Work =>
+export const startingWork = (world: World, operation: Operation, move: MoveRequest): ClientWork =>
   workOf(
     world,
     { client: operation.client, move, txn: null, operation },
     moveStages(world, move, null),
   );
 
-const takesLocks = ({ kind }: Stage): boolean => kind === 'lock' || kind === 'prewrite';
+const takesLocks = ({ kind }: TxnStage): boolean => kind === 'lock' || kind === 'prewrite';
 
-function workOf(world: World, subject: Subject, stages: readonly Stage[]): Work {
+function workOf(world: World, subject: Subject, stages: readonly TxnStage[]): ClientWork {
   const { client, move, txn, operation } = subject;
-  const names = stages.map((each) => plainStep(subject, each, each === stages.at(-1)));
+  const names = stages.map((each) => stageStep(subject, each, each === stages.at(-1)));
   const steps = names.map(
     (name, i) => (txn && stages[i] && outcomeOf(world, txn, stages[i], name)) ?? name,
   );
@@ -101,17 +105,17 @@ function workOf(world: World, subject: Subject, stages: readonly Stage[]): Work 
   const name = names[step];
   const stage = stages[step];
   const locks = lockWaits(world);
-  const waits: Wait[] = [];
+  const waits: WaitLine[] = [];
   if (stage !== undefined && name !== undefined) {
     const lock = txn?.endedAt === null && locks.find((wait) => wait.client === client);
     const { state, note }: Progress = lock
       ? { state: 'blocked', note: t('waits for {holder}', { holder: lock.holder.name }) }
       : progressOf(world, subject, stage);
-    steps[step] = stepOf(noted(name.words, note), state, name.shortWords);
+    steps[step] = clientStep(noted(name.words, note), state, name.shortWords);
     if (lock) waits.push({ kind: 'waits', words: t('waits'), step, ...lock.place });
     // After a deadlock, keep showing the wait that would have completed the cycle, until the client moves on.
-    const circle = operation?.outcome?.status === 'failed' ? txn?.deadlock : null;
-    const refused = circle && placeOfLock(world, circle.key, circle.lockTs);
+    const cycle = operation?.outcome?.status === 'failed' ? txn?.deadlock : null;
+    const refused = cycle && placeOfLock(world, cycle.key, cycle.lockTs);
     if (refused) waits.push({ kind: 'waits', words: t('deadlock'), step, ...refused });
   }
   const silent = waits.length === 0 ? silentIn(world, subject) : null;
@@ -134,7 +138,7 @@ function workOf(world: World, subject: Subject, stages: readonly Stage[]): Work 
   );
   const isFinishing =
     txn?.phase === 'committed' && steps[step]?.state === 'running' && silent === null;
-  const usual = move === null ? txnDoing(txn) : moveDoing(move, subject);
+  const usual = move === null ? txnCaption(txn) : moveCaption(move, subject);
   const known = isFinishing ? t('was told “committed”') : usual;
   const doing =
     txn?.phase === 'undetermined'
@@ -147,42 +151,42 @@ function workOf(world: World, subject: Subject, stages: readonly Stage[]): Work 
  * Returns the lines to draw from a dead client's card to the locks that it left behind. There are at most two, because
  * more would cover the locks.
  */
-const leftLocks = (world: World, txn: Transaction, step: number): Wait[] =>
+const leftLocks = (world: World, txn: TrackedTxn, step: number): WaitLine[] =>
   lockedKeys(txn)
     .slice(0, 2)
-    .flatMap((key): Wait | [] => {
+    .flatMap((key): WaitLine | [] => {
       const place = placeOfLock(world, key, txn.startTs);
       const words = t('left a lock');
       return place === null ? [] : { kind: 'left', words, step, ...place };
     });
 
-function plainStep({ move, txn }: Subject, stage: Stage, isLast: boolean): Step {
+function stageStep({ move, txn }: Subject, stage: TxnStage, isLast: boolean): ClientStep {
   const { kind, keys, isDone } = stage;
   const key = keys.length === 0 ? '' : fewKeys(keys);
-  if (stage.isRefused) return stepOf(t('deadlock at {key}', { key }), 'failed', t('deadlock'));
+  if (stage.isRefused) return clientStep(t('deadlock at {key}', { key }), 'failed', t('deadlock'));
   const named = move !== null && keys.length === 2 ? t('both') : key;
   const [words, short] = stageNames(kind, (txn ?? move)?.pessimistic === true, named);
-  if (!isDone) return stepOf(words, 'to-do', short);
+  if (!isDone) return clientStep(words, 'to-do', short);
   // Label the key as the primary only after its commit. An earlier label would give away the answer to a lesson's
   // question about which commit decides the transaction.
   if (kind === 'commit' && keys.length === 1 && !isLast)
-    return stepOf(t('Commit {key}, the primary', { key }), 'committed', short);
+    return clientStep(t('Commit {key}, the primary', { key }), 'committed', short);
   const commits = kind === 'commit' || kind === 'one-phase' || kind === 'finish';
-  return stepOf(words, commits ? 'committed' : 'done', short);
+  return clientStep(words, commits ? 'committed' : 'done', short);
 }
 
 /** Rewords a finished stage to say what it read or which other client finished it. Returns null if neither applies. */
 function outcomeOf(
   world: World,
-  txn: Transaction,
-  { kind, keys }: Stage,
-  { state, words }: Step,
-): Step | null {
+  txn: TrackedTxn,
+  { kind, keys }: TxnStage,
+  { state, words }: ClientStep,
+): ClientStep | null {
   if (state === 'committed' && !keys.includes(txn.primary ?? '')) {
     const met = txn.met.find(({ key, status }) => status === 'committed' && keys.includes(key));
     const client = met?.client ?? txn.client;
     if (client === txn.client) return null;
-    return stepOf(
+    return clientStep(
       t('{step}: {client} helped', { step: words, client }),
       state,
       t('{client} helped', { client }),
@@ -191,12 +195,16 @@ function outcomeOf(
   // Show the values only for a finished read of at most two keys, because more would not fit in the step's label.
   if (kind !== 'read' || state !== 'done' || keys.length > 2) return null;
   const got = [...valuesRead(world, txn)].map(
-    ([key, value]) => [brief(key), brief(value)] as const,
+    ([key, value]) => [clipBytes(key), clipBytes(value)] as const,
   );
   if (got.length === 0 || got.length !== keys.length) return null;
   const read = (values: readonly string[]): string =>
     t('read {values}', { values: listed(values) });
-  return stepOf(read(got.map((pair) => pair.join(' = '))), state, read(got.map(([, it]) => it)));
+  return clientStep(
+    read(got.map((pair) => pair.join(' = '))),
+    state,
+    read(got.map(([, it]) => it)),
+  );
 }
 
 const noted = (step: string, note?: string): string =>
@@ -206,7 +214,7 @@ const noted = (step: string, note?: string): string =>
  * Whether the client still awaits the answer to an earlier stage. It commits the primary only after all prewrites are
  * confirmed, and the other keys only after the primary's commit is confirmed.
  */
-const awaitsEarlierStage = (txn: Transaction | null): boolean =>
+const awaitsEarlierStage = (txn: TrackedTxn | null): boolean =>
   txn?.endedAt === null &&
   (txn.committedAt !== null ||
     (txn.path !== '1pc' &&
@@ -223,7 +231,7 @@ function silentIn(world: World, subject: Subject): NodeId | null {
   return isFinishing ? silentAfterCommit(world, txn) : null;
 }
 
-function progressOf(world: World, subject: Subject, stage: Stage): Progress {
+function progressOf(world: World, subject: Subject, stage: TxnStage): Progress {
   const { client, operation, txn } = subject;
   const outcome = operation?.outcome;
   const isCommitted = txn !== null && txn.committedAt !== null;
@@ -249,10 +257,10 @@ function progressOf(world: World, subject: Subject, stage: Stage): Progress {
 }
 
 /** Locks and waits name a transaction by its letter, so the card does too, as soon as there is one. */
-function moveDoing(move: MoveRequest, { operation, txn }: Subject): string {
+function moveCaption(move: MoveRequest, { operation, txn }: Subject): string {
   const amount = move.amount;
-  const from = brief(move.from);
-  const to = brief(move.to);
+  const from = clipBytes(move.from);
+  const to = clipBytes(move.to);
   const isRunning = operation?.endedAt === null;
   if (txn !== null)
     return isRunning
@@ -263,7 +271,7 @@ function moveDoing(move: MoveRequest, { operation, txn }: Subject): string {
     : t('transfer: {amount} from {from} to {to}', { amount, from, to });
 }
 
-function txnDoing(transaction: Transaction | null): string {
+function txnCaption(transaction: TrackedTxn | null): string {
   const { name: txn = '', phase, endedAt = null, committedAt = null } = transaction ?? {};
   if (phase === 'committed' || committedAt !== null)
     return t('committed transaction {txn}', { txn });

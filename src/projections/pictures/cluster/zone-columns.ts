@@ -3,15 +3,15 @@
 import { t } from '../../../language/translate.ts';
 import { linkTiming, zoneTiming } from '../../../sim/geography.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
-import { storesOf } from '../../topics/cluster/questions.ts';
+import { storesOf } from '../../topics/cluster/selectors.ts';
 import { areCutApart, zoneNames, zoneOf } from '../../topics/cluster/zone.ts';
-import { mishapWords } from '../../topics/network/link-words.ts';
+import { faultRateWords } from '../../topics/network/link-words.ts';
 import { duration } from '../../state/format.ts';
 import { defaultTiming, type World } from '../../state/world.ts';
 import {
   faultsOf,
-  ways,
-  type Columns,
+  linksBetween,
+  type StoreColumns,
   type LinkFault,
   type StoreGroup,
   type ZoneLink,
@@ -26,7 +26,7 @@ function delayBetween(
   some: readonly NodeId[],
   others: readonly NodeId[],
 ): Micros | null {
-  const links = some.flatMap((a) => others.flatMap((b) => ways(world, a, b)));
+  const links = some.flatMap((a) => others.flatMap((b) => linksBetween(world, a, b)));
   const [delay = null, ...rest] = new Set(links.map(({ latency }) => latency));
   return rest.length === 0 ? delay : null;
 }
@@ -34,20 +34,20 @@ function delayBetween(
 /** Even before any store has a label, the latencies can show which stores share a location. */
 function placesOf(world: World, all: readonly NodeId[]): (readonly NodeId[])[] {
   const near = all.map((a) =>
-    all.filter((b) => ways(world, a, b).every(({ latency }) => latency <= SAME_PLACE)),
+    all.filter((b) => linksBetween(world, a, b).every(({ latency }) => latency <= SAME_PLACE)),
   );
   const places = [...new Map(near.map((stores) => [stores.join(), stores])).values()];
   const isClear = places.length < all.length && places.flat().length === all.length;
   // A single fast or slow link is a fault, and says nothing about locations.
   const isMapped = (a: NodeId): boolean =>
-    all.every((b) => ways(world, a, b).every(({ changed }) => changed));
+    all.every((b) => linksBetween(world, a, b).every(({ changed }) => changed));
   return isClear && all.every(isMapped) ? places : [all];
 }
 
 /** Whether the link's only peculiarity is its length: it is open, loses nothing, and has the same latency both ways. */
 export const isMereDistance = (world: World, { from, to }: LinkFault): boolean =>
   delayBetween(world, [from], [to]) !== null &&
-  ways(world, from, to).every((link) => !link.cut && mishapWords(link).length === 0);
+  linksBetween(world, from, to).every((link) => !link.cut && faultRateWords(link).length === 0);
 
 /** Groups the stores by zone. The clients and PD members in `actors` join the groups once any of them has a zone. */
 export function zonesOf(world: World, actors: readonly NodeId[] = []): StoreGroup[] {
@@ -92,9 +92,9 @@ function linksOf(world: World, groups: readonly StoreGroup[]): ZoneLink[] {
 /** Returns null without zones, or in a partition that does not follow the zones, because its sides are then more informative. */
 export function zoneColumns(
   world: World,
-  { sides = [] }: Columns,
+  { sides = [] }: StoreColumns,
   actors: readonly NodeId[],
-): Omit<Columns, 'heads'> | null {
+): Omit<StoreColumns, 'heads'> | null {
   const groups = zonesOf(world, actors);
   if (groups.length < 2 && !groups[0]?.zone) return null;
   const isApart = (a: NodeId, b: NodeId): boolean =>

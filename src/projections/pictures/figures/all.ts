@@ -2,7 +2,7 @@
 
 import type { FigureName } from '../views/names.ts';
 import { ELECTION } from './election/election-figure.ts';
-import type { Figure } from './kit/figure.ts';
+import type { FigureDef } from './kit/figure.ts';
 import { LOGS } from './logs/logs-figure.ts';
 import { MAJORITY } from './majority/majority-figure.ts';
 import { MERGE } from './merge/merge-figure.ts';
@@ -10,7 +10,7 @@ import { RACE } from './race/race-figure.ts';
 import { FRESHNESS } from './freshness/freshness-figure.ts';
 import { TIMESTAMPS } from './timestamps/timestamps-figure.ts';
 
-export const FIGURES: Readonly<Record<FigureName, Figure>> = {
+export const FIGURES: Readonly<Record<FigureName, FigureDef>> = {
   logs: LOGS,
   election: ELECTION,
   majority: MAJORITY,

@@ -3,14 +3,14 @@
 import { textOfParts } from '../../topics/wording/line.ts';
 import type { FigureName } from '../views/names.ts';
 import { FIGURES } from './all.ts';
-import type { FigureAsk } from './kit/figure.ts';
+import type { FigureOptions } from './kit/figure.ts';
 import type { FigureRun } from './kit/run.ts';
 
 /** The verdict comes first, unless it would give away the answer to an open question. */
 export function figureText(
   name: FigureName,
   run: FigureRun,
-  ask: FigureAsk,
+  ask: FigureOptions,
   isSecret: boolean,
 ): string[] {
   const figure = FIGURES[name];

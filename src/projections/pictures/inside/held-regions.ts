@@ -3,7 +3,7 @@
 import { compareBytes } from '../../../base/bytes.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
-import { standingOf, type Standing } from '../../topics/raft/replica-status.ts';
+import { detailedStatusOf, type DetailedStatus } from '../../topics/raft/replica-status.ts';
 import { replicasOn } from '../cluster/rows.ts';
 import { mapped, rangeName } from '../../topics/cluster/region-map.ts';
 
@@ -11,7 +11,7 @@ export interface HeldRegion {
   readonly region: RegionId;
   /** Empty while the replica waits for its first snapshot. */
   readonly keys: string;
-  readonly standing: Standing;
+  readonly standing: DetailedStatus;
 }
 
 /** Returns the store's Regions in key order. */
@@ -21,5 +21,5 @@ export const heldRegions = (world: World, store: NodeId): HeldRegion[] =>
     .map((replica) => ({
       region: replica.region,
       keys: replica.initialized && replica.described ? rangeName(mapped(replica.described)) : '',
-      standing: standingOf(world, replica),
+      standing: detailedStatusOf(world, replica),
     }));

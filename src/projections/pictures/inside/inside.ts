@@ -8,22 +8,22 @@ import type { Cf } from '../../../tikv/kv/engine.ts';
 import type { HardState } from '../../../tikv/raft/message.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../../tikv/raftstore/bootstrap.ts';
 import { peerById } from '../../../tikv/raftstore/region.ts';
-import { isAlive, leaderOf, replicasOf, storesOf } from '../../topics/cluster/questions.ts';
+import { isAlive, leaderOf, replicasOf, storesOf } from '../../topics/cluster/selectors.ts';
 import { storeStatus } from '../../topics/cluster/store-status.ts';
 import { rowNames } from '../cluster/rows.ts';
 import { STATE_WORDS } from '../../topics/raft/entry-state-words.ts';
-import type { EntryState } from '../../topics/raft/entry.ts';
-import { entryFace, type EntryFace } from '../cluster/entry-label.ts';
+import type { EntryState } from '../../topics/raft/entry-state.ts';
+import { entryDisplay, type EntryDisplay } from '../cluster/entry-label.ts';
 import { roleOf } from '../../topics/raft/replica-status.ts';
-import { standingWord } from '../../topics/raft/replica-words.ts';
+import { roleLabel } from '../../topics/raft/replica-words.ts';
 import { listed, nodeName, series } from '../../state/format.ts';
 import type { Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
-import { regionOfKey } from '../../topics/transactions/key-home.ts';
+import { regionOfKey } from '../../topics/transactions/key-lookup.ts';
 import { insideRow, type InsideRow } from './inside-rows.ts';
 import type { DiskEntry, DiskRow, ReplicaDisk } from './replica-disk.ts';
 
-export interface InsideEntry extends Omit<DiskEntry, 'content'>, EntryFace {
+export interface InsideEntry extends Omit<DiskEntry, 'content'>, EntryDisplay {
   readonly state: EntryState | 'undone';
   readonly stateWord: string;
 }
@@ -37,7 +37,7 @@ export interface InsideFamily {
   readonly logged: readonly InsideRow[];
 }
 
-export interface Inside {
+export interface ReplicaInside {
   readonly store: NodeId;
   readonly region: RegionId;
   readonly keys: string | null;
@@ -85,7 +85,7 @@ export function replicaHighlighted(world: World, highlight: readonly string[], r
   };
 }
 
-export function insideOf(world: World, disk: ReplicaDisk): Inside {
+export function insideOf(world: World, disk: ReplicaDisk): ReplicaInside {
   const { store, region, described, hardState, applyState, log } = disk;
   const isDown = !isAlive(world, store);
   const replica = isDown ? undefined : world.replicas[store]?.[region];
@@ -123,7 +123,7 @@ export function insideOf(world: World, disk: ReplicaDisk): Inside {
       const { index, term, durability } = entry;
       const state = stateOf(entry);
       const stateWord = state === 'undone' ? t('removed') : STATE_WORDS[state]();
-      return { index, term, durability, ...entryFace(world, region, entry), state, stateWord };
+      return { index, term, durability, ...entryDisplay(world, region, entry), state, stateWord };
     }),
     families: FAMILIES.map(([cf, about]) => {
       const { rows, unlisted, logged } = disk.families[cf];
@@ -166,7 +166,7 @@ function roleWords(world: World, store: NodeId, replica: Replica | undefined): s
     return t('receiving a snapshot up to entry {index}', { index: arriving.index });
   const role = roleOf(replica);
   if (role === 'empty') return t('waiting for its first snapshot');
-  if (role !== 'follower') return standingWord(role);
+  if (role !== 'follower') return roleLabel(role);
   return leader === null
     ? t('follower, with no leader')
     : t('follower of {leader}', { leader: nodeName(leader) });
@@ -194,16 +194,16 @@ function downWords(world: World, { store, region, applyState, log }: ReplicaDisk
 
 function waitingWords(disk: ReplicaDisk): string {
   const { entries, rows } = disk.unsynced;
-  const things = [
+  const items = [
     isVoteSynced(disk) ? [] : t('its term and vote'),
     entries === 0 ? [] : t('{entries, plural, one {# entry} other {# entries}}', { entries }),
     rows === 0
       ? []
       : t('{rows, plural, one {# change of a row} other {# changes of rows}}', { rows }),
   ].flat();
-  return things.length === 0
+  return items.length === 0
     ? t('Nothing is waiting for the disk')
-    : t('Not synced yet: {things}', { things: listed(things) });
+    : t('Not synced yet: {things}', { things: listed(items) });
 }
 
 function voteWords(
@@ -261,7 +261,7 @@ export function durabilityWords({ durability }: Pick<InsideRow, 'durability'>): 
 export type InsideSection = readonly [head: string, beside: string, lines: readonly string[]];
 
 /** Converts the model to text sections, in the same order as the picture. */
-export function insideSections(inside: Inside): InsideSection[] {
+export function insideSections(inside: ReplicaInside): InsideSection[] {
   const { store, region, keys, nothing, role, waiting, vote, progress, before } = inside;
   const title = t('Inside {name}', { name: nodeName(store) });
   if (nothing !== null) return [[title, '', [nothing]]];
@@ -303,7 +303,7 @@ export function unlistedWords(rows: number, more: number): string | null {
   return more === 0 ? null : t('and {more} more', { more });
 }
 
-export const insideText = (inside: Inside): string =>
+export const insideText = (inside: ReplicaInside): string =>
   insideSections(inside)
     .flatMap(([head, beside, lines]) => [
       `${head}  ${beside}`.trim(),

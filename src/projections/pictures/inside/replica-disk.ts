@@ -19,7 +19,7 @@ import type { EntryContent } from '../../../tikv/raftstore/event.ts';
 import { regionHolds, type Region } from '../../../tikv/raftstore/region.ts';
 import { describeEntry } from '../../../tikv/txn/apply-observer.ts';
 
-export interface ReplicaAsked {
+export interface ReplicaQuery {
   readonly store: NodeId;
   readonly region: RegionId;
   /** If a list is too long, only the part around this encoded key is kept. */
@@ -54,7 +54,7 @@ interface DiskFamily {
   readonly logged: readonly DiskRow[];
 }
 
-export interface ReplicaDisk extends ReplicaAsked {
+export interface ReplicaDisk extends ReplicaQuery {
   /** Null until the replica receives its first snapshot, and after it is removed. */
   readonly described: Region | null;
   readonly hardState: { readonly written: HardState | null; readonly durable: HardState | null };
@@ -88,7 +88,7 @@ const logIn = ({ raft_log: rows = [] }: DiskImage, region: RegionId): Entry[] =>
     typeof key === 'object' && key[0] === region ? [entry as unknown as Entry] : [],
   );
 
-export function replicaDisk(disk: InspectedDisk, asked: ReplicaAsked): ReplicaDisk {
+export function replicaDisk(disk: InspectedDisk, asked: ReplicaQuery): ReplicaDisk {
   const { durable, written } = disk;
   const { region, around = '' } = asked;
   const state = stateIn(written, 'region_state', region);
@@ -110,9 +110,9 @@ export function replicaDisk(disk: InspectedDisk, asked: ReplicaAsked): ReplicaDi
     const from = Math.max(0, Math.min(sought - ROWS_MAX / 2, all.length - ROWS_MAX));
     const rows = all.slice(from, from + ROWS_MAX).map((row) => {
       const last = writers.get(cf + row.key);
-      const isIts =
+      const isFromEntry =
         last?.value === row.value ? row.durability !== 'removed' : row.durability === 'removed';
-      return { ...row, entry: last !== undefined && isIts ? last.index : null };
+      return { ...row, entry: last !== undefined && isFromEntry ? last.index : null };
     });
     const logged = unapplied.filter((row) => row.cf === cf).slice(-ROWS_MAX);
     return { rows, unlisted: all.length - rows.length, logged };

@@ -6,16 +6,16 @@ import type { EventOfType, JournalRecord, LoomEvent } from '../../../sim/record.
 import { idText, sameId } from '../../../sim/record-id.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
-import { earlierMark } from '../../topics/commands/all.ts';
+import { earlierMark } from '../../topics/commands/command-words.ts';
 import { traitsOf } from '../../topics/network/message-kind.ts';
 import { nodeName } from '../../state/format.ts';
 import type { Flight, MessageKind } from '../../state/messages.ts';
-import type { Span } from '../../topics/journal/search.ts';
+import type { Interval } from '../../topics/journal/search.ts';
 import { messageLabel } from '../../topics/network/message-label.ts';
-import { regionOf, type Filter } from './focus.ts';
-import { isInPast, laneOf, type Past } from './happens-before.ts';
-import { signOf, type NodeEventType, type Shape } from './marks.ts';
-import { Routine } from './routine.ts';
+import { regionOfRecord, type RecordFilter } from './focus.ts';
+import { isInPast, laneOf, type CausalPast } from './happens-before.ts';
+import { markSpecOf, type NodeEventType, type MarkShape } from './marks.ts';
+import { RoutineFilter } from './routine.ts';
 
 interface Placed {
   /** The record's number in the journal. For a message, this is the record of its sending. */
@@ -25,7 +25,7 @@ interface Placed {
   readonly region: RegionId | null;
 }
 
-export interface Arrow extends Placed {
+export interface DiagramArrow extends Placed {
   readonly type: 'message';
   readonly from: NodeId;
   readonly to: NodeId;
@@ -39,20 +39,20 @@ export interface Arrow extends Placed {
   end: { readonly n: number; readonly at: Micros; readonly lost: boolean } | null;
 }
 
-export interface Mark extends Placed {
+export interface DiagramMark extends Placed {
   readonly type: 'mark';
   /** Null for a command that acts on no single node, such as a partition. */
   readonly lane: NodeId | null;
-  readonly shape: Shape;
+  readonly shape: MarkShape;
   /** The number of the command that the mark represents. */
   readonly command: number | null;
 }
 
-export type Item = Arrow | Mark;
+export type DiagramItem = DiagramArrow | DiagramMark;
 
 export type LaneState = 'follower' | 'candidate' | 'leader' | 'up' | 'paused' | 'down';
 
-export interface Change {
+export interface LaneChange {
   readonly at: Micros;
   /** Null if the whole node changes. */
   readonly region: RegionId | null;
@@ -81,21 +81,21 @@ const STATES: Record<NodeEventType, LaneState | null> &
 
 export class Diagram {
   /** Sorted by start time. */
-  items: Item[] = [];
+  items: DiagramItem[] = [];
   /** The send times of the omitted heartbeats. */
   heartbeats: Micros[] = [];
-  readonly changes = new Map<NodeId, Change[]>();
+  readonly changes = new Map<NodeId, LaneChange[]>();
   /** The number of the next record to process. */
   next = 0;
   /** The span from the first to the last item that the filter accepted, not counting faults. */
-  ownSpan: Span | null = null;
-  readonly #filter: Filter;
+  ownSpan: Interval | null = null;
+  readonly #filter: RecordFilter;
   readonly #showsHeartbeats: boolean;
-  readonly #arrows = new Map<string, Arrow>();
-  readonly #routine = new Routine();
+  readonly #arrows = new Map<string, DiagramArrow>();
+  readonly #routine = new RoutineFilter();
   #command: JournalRecord | null = null;
 
-  constructor(filter: Filter, showsHeartbeats = false) {
+  constructor(filter: RecordFilter, showsHeartbeats = false) {
     this.#filter = filter;
     this.#showsHeartbeats = showsHeartbeats;
   }
@@ -124,13 +124,13 @@ export class Diagram {
     }
   }
 
-  heartbeatsIn({ from, to }: Span): number {
+  heartbeatsIn({ from, to }: Interval): number {
     const upTo = (limit: Micros) => countWhile(this.heartbeats, (at) => at <= limit);
     return upTo(to) - upTo(from - 1);
   }
 
   /** Returns the items that begin in the span, and the messages in flight at its start. */
-  within({ from, to }: Span): Item[] {
+  within({ from, to }: Interval): DiagramItem[] {
     const begun = this.items.slice(
       0,
       countWhile(this.items, ({ at }) => at <= to),
@@ -155,14 +155,14 @@ export class Diagram {
     }
     const lane = laneOf(record);
     if (lane === null) return;
-    const region = regionOf(record);
+    const region = regionOfRecord(record);
     const state = STATES[event.type] ?? null;
     if (state !== null) {
       if (!this.changes.has(lane)) this.changes.set(lane, []);
       this.changes.get(lane)?.push({ at, region, state, term: 'term' in event ? event.term : 0 });
     }
     const isOfNode = event.type.startsWith('node/');
-    const sign = isOurs || isOfNode ? signOf(event) : null;
+    const sign = isOurs || isOfNode ? markSpecOf(event) : null;
     if (sign === null) return;
     const [shape, label] = sign;
     if (!isOfNode) this.#reach(at);
@@ -176,11 +176,11 @@ export class Diagram {
 
   /** A kill or a restart is drawn on its node's lane, in place of the command. */
   #replaceCommand({ cause }: JournalRecord): number | null {
-    const given = this.#command;
-    if (given === null || cause === null || !sameId(given.id, cause)) return null;
-    const place = countWhile(this.items, ({ n }) => n < given.n);
-    if (this.items[place]?.n === given.n) this.items.splice(place, 1);
-    return given.n;
+    const issued = this.#command;
+    if (issued === null || cause === null || !sameId(issued.id, cause)) return null;
+    const place = countWhile(this.items, ({ n }) => n < issued.n);
+    if (this.items[place]?.n === issued.n) this.items.splice(place, 1);
+    return issued.n;
   }
 
   #send({ id, n, at }: JournalRecord, sent: EventOfType<'network/sent'>): void {
@@ -197,7 +197,7 @@ export class Diagram {
       kind === 'read-index' &&
       message.type === 'raft' &&
       message.message.msgType === 'MsgHeartbeat';
-    const arrow: Arrow = {
+    const arrow: DiagramArrow = {
       type: 'message',
       n,
       at,
@@ -235,11 +235,11 @@ export class Diagram {
 }
 
 /** Returns the record to select for an item. For a message, this is its arrival or loss once that has happened. */
-export const recordOf = (item: Item): number =>
+export const recordOf = (item: DiagramItem): number =>
   item.type === 'message' ? (item.end?.n ?? item.n) : item.n;
 
 /** A message belongs to a causal past only if its arrival does. */
-export const isItemInPast = (past: Past, item: Item): boolean =>
+export const isItemInPast = (past: CausalPast, item: DiagramItem): boolean =>
   item.type === 'mark'
     ? isInPast(past, item.lane, item.n)
     : item.end?.lost === false && isInPast(past, item.to, item.end.n);
@@ -247,7 +247,7 @@ export const isItemInPast = (past: Past, item: Item): boolean =>
 const rank = (node: NodeId): number => ['c', 'p', 's'].indexOf(node.charAt(0));
 
 /** Clients first, then PD, then the stores. */
-export function lanesOf(items: readonly Item[], more: readonly NodeId[] = []): NodeId[] {
+export function lanesOf(items: readonly DiagramItem[], more: readonly NodeId[] = []): NodeId[] {
   const used = items.flatMap((item) =>
     item.type === 'message' ? [item.from, item.to] : (item.lane ?? []),
   );
@@ -256,12 +256,12 @@ export function lanesOf(items: readonly Item[], more: readonly NodeId[] = []): N
   );
 }
 
-export const regionsOf = (items: readonly Item[]): RegionId[] => [
+export const regionsOf = (items: readonly DiagramItem[]): RegionId[] => [
   ...new Set(items.flatMap(({ region }) => region ?? [])),
 ];
 
 /** Describes an item, as in `S1 to S2: entry 12, lost` or `S2: leads term 7`. */
-export function itemWords(item: Item): string {
+export function itemWords(item: DiagramItem): string {
   const { label } = item;
   if (item.type === 'mark')
     return item.lane === null ? label : t('{node}: {label}', { node: nodeName(item.lane), label });

@@ -5,19 +5,19 @@ import { countWhile } from '../../../base/sorted.ts';
 import { t } from '../../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
-import type { Span } from '../../topics/journal/search.ts';
+import type { Interval } from '../../topics/journal/search.ts';
 import { STATE_LABELS } from '../../topics/pd/pd-group-words.ts';
-import type { Change, Diagram, Item, LaneState } from './diagram.ts';
+import type { LaneChange, Diagram, DiagramItem, LaneState } from './diagram.ts';
 
 export interface Excerpt {
-  readonly span: Span;
-  readonly items: readonly Item[];
+  readonly span: Interval;
+  readonly items: readonly DiagramItem[];
   /** How many earlier items of the range did not fit. */
   readonly omitted: number;
 }
 
 /** Returns the latest items in a range. If some do not fit, the span starts at the first one that does. */
-export function excerptOf(diagram: Diagram, range: Span, most: number): Excerpt {
+export function excerptOf(diagram: Diagram, range: Interval, most: number): Excerpt {
   const all = diagram.within(range);
   const items = all.slice(-most);
   const omitted = all.length - items.length;
@@ -26,7 +26,7 @@ export function excerptOf(diagram: Diagram, range: Span, most: number): Excerpt 
 }
 
 /** Returns a range that ends at `to` and holds about `count` items. It starts after a pause if there is one nearby. */
-export function rangeUpTo({ items }: Diagram, to: Micros, count: number): Span {
+export function rangeUpTo({ items }: Diagram, to: Micros, count: number): Interval {
   const end = countWhile(items, ({ at }) => at <= to);
   let first = Math.max(0, end - count);
   const pause = (i: number): Micros => items[i]!.at - (items[i - 1]?.at ?? -Infinity);
@@ -35,16 +35,16 @@ export function rangeUpTo({ items }: Diagram, to: Micros, count: number): Span {
   return { from: Math.min(to, items[first]?.at ?? to), to };
 }
 
-export interface Stint extends Span {
+export interface StatePeriod extends Interval {
   readonly state: LaneState;
   readonly term: number;
 }
 
 /** The journal may no longer contain the change that led to a node's state, but the world still has the result. */
-function changesOf(diagram: Diagram, world: World, node: NodeId): Change[] {
+function changesOf(diagram: Diagram, world: World, node: NodeId): LaneChange[] {
   const changes = diagram.changes.get(node) ?? [];
   const known = new Set(changes.map(({ region }) => region));
-  const older: Change[] = Object.values(world.replicas[node] ?? {})
+  const older: LaneChange[] = Object.values(world.replicas[node] ?? {})
     .filter(({ region, role }) => role === 'leader' && !known.has(region))
     .map(({ region, term }) => ({ at: 0, region, state: 'leader', term }));
   const status = world.nodes[node]?.status;
@@ -53,11 +53,11 @@ function changesOf(diagram: Diagram, world: World, node: NodeId): Change[] {
   return [...older, ...changes];
 }
 
-export interface Lane {
+export interface DiagramLane {
   readonly node: NodeId;
   /** The node's role at the end of the span. */
   readonly role: string;
-  readonly stints: readonly Stint[];
+  readonly stints: readonly StatePeriod[];
 }
 
 /** Roles are drawn only if the diagram covers a single Region, since a store has a separate role in each. */
@@ -65,13 +65,13 @@ export function laneIn(
   diagram: Diagram,
   world: World,
   node: NodeId,
-  { span, regions }: { span: Span; regions: readonly RegionId[] },
-): Lane {
-  const roles = new Map<RegionId, Change>();
+  { span, regions }: { span: Interval; regions: readonly RegionId[] },
+): DiagramLane {
+  const roles = new Map<RegionId, LaneChange>();
   const only = regions.length === 1 ? regions[0] : undefined;
-  const stints: Stint[] = [];
+  const stints: StatePeriod[] = [];
   let status: LaneState = 'up';
-  let open: Omit<Stint, 'to'> = { from: span.from, state: status, term: 0 };
+  let open: Omit<StatePeriod, 'to'> = { from: span.from, state: status, term: 0 };
   for (const change of changesOf(diagram, world, node)) {
     if (change.at > span.to) break;
     if (change.region === null) status = change.state;
@@ -88,7 +88,11 @@ export function laneIn(
   return { node, stints, role: roleWords(node, open, led) };
 }
 
-function roleWords(node: NodeId, { state, term }: Omit<Stint, 'to'>, led: RegionId[]): string {
+function roleWords(
+  node: NodeId,
+  { state, term }: Omit<StatePeriod, 'to'>,
+  led: RegionId[],
+): string {
   if (state === 'leader') return t('leads term {term}', { term });
   if (state !== 'up') return STATE_LABELS[state]();
   const [region] = led;

@@ -5,20 +5,20 @@ import { idText } from '../../../sim/record-id.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { isRaw, type ClientRequest } from '../../../tikv/client/request.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { Message } from '../../../tikv/node/message.ts';
-import { isSameInput } from '../../topics/journal/turns.ts';
+import type { NodeMessage } from '../../../tikv/node/message.ts';
+import { isSameInput } from '../../topics/journal/queue-turns.ts';
 import { isBackground, traitsOf } from '../../topics/network/message-kind.ts';
 
-export type Focus =
+export type DiagramFocus =
   | { readonly type: 'all' }
   | { readonly type: 'region'; readonly region: RegionId }
   | { readonly type: 'operation'; readonly op: number }
   | { readonly type: 'transaction'; readonly startTs: number };
 
 /** A filter is stateful, so it must be called with every record, in journal order. */
-export type Filter = (record: JournalRecord) => boolean;
+export type RecordFilter = (record: JournalRecord) => boolean;
 
-export function regionOf({ event }: JournalRecord): RegionId | null {
+export function regionOfRecord({ event }: JournalRecord): RegionId | null {
   if (event.type === 'network/sent') {
     const { message } = event;
     if ('regionId' in message) return message.regionId;
@@ -31,20 +31,20 @@ export function regionOf({ event }: JournalRecord): RegionId | null {
 }
 
 /** `records` is the journal so far. It is needed because a transaction's first operation starts before it has a timestamp. */
-export function filterFor(focus: Focus, records: readonly JournalRecord[]): Filter {
+export function filterFor(focus: DiagramFocus, records: readonly JournalRecord[]): RecordFilter {
   if (focus.type === 'all') return () => true;
-  if (focus.type === 'region') return (record) => regionOf(record) === focus.region;
-  if (focus.type === 'operation') return new Trail([focus.op], null).has;
+  if (focus.type === 'region') return (record) => regionOfRecord(record) === focus.region;
+  if (focus.type === 'operation') return new OperationTracker([focus.op], null).has;
   const begins = records.flatMap(({ event }) =>
     event.type === 'client/txn-begun' && event.startTs === focus.startTs ? [event.op] : [],
   );
-  return new Trail(begins, focus.startTs).has;
+  return new OperationTracker(begins, focus.startTs).has;
 }
 
 const ELECTION = /^raft\/became-|^raftstore\/hard-state-written$/;
 
 /** Follows operations through their calls and their log entries, and through the elections that they wait for. */
-class Trail {
+class OperationTracker {
   readonly #ops: Set<number>;
   readonly #startTs: number | null;
   /** The client in which the transaction is open. */
@@ -69,7 +69,7 @@ class Trail {
     this.#startTs = startTs;
   }
 
-  readonly has: Filter = (record) => {
+  readonly has: RecordFilter = (record) => {
     const isOurs = this.#decide(record);
     if (isOurs) this.#records.add(idText(record.id));
     return isOurs;
@@ -90,7 +90,7 @@ class Trail {
       return this.#passes(`${event.type} ${id.node}`, event.region, event.index);
     if (event.type === 'cpu/served' && this.#calls.has(`${event.client} ${event.request}`))
       this.#turn = record;
-    if (ELECTION.test(event.type)) return this.#waitsFor(regionOf(record));
+    if (ELECTION.test(event.type)) return this.#waitsFor(regionOfRecord(record));
     if (event.type === 'raftstore/read-served')
       return this.#calls.has(`${event.client} ${event.request}`);
     return event.type.startsWith('txn/') && this.#follows(record);
@@ -128,7 +128,7 @@ class Trail {
     if (type === 'commit' || type === 'rollback') this.#txnClient = null;
   }
 
-  #ofMessage(record: JournalRecord, to: NodeId, message: Message): boolean {
+  #ofMessage(record: JournalRecord, to: NodeId, message: NodeMessage): boolean {
     const from = record.id.node;
     if (message.type === 'raft') {
       const { regionId: region, message: raft } = message;

@@ -6,7 +6,7 @@ import { idText, WORLD } from '../../../sim/record-id.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 
 /** Maps each node to its last record that happened before the event. All of the node's earlier records did too. */
-export type Past = ReadonlyMap<NodeId, number>;
+export type CausalPast = ReadonlyMap<NodeId, number>;
 
 /** Returns the node on which a record happened, or null for commands, link faults and lost messages. */
 export function laneOf({ id, event }: JournalRecord): NodeId | null {
@@ -16,7 +16,7 @@ export function laneOf({ id, event }: JournalRecord): NodeId | null {
 }
 
 /** Returns the causal past of record `n`, including the record itself. `records` must be contiguous. */
-export function pastOf(records: readonly JournalRecord[], n: number): Past {
+export function pastOf(records: readonly JournalRecord[], n: number): CausalPast {
   const past = new Map<NodeId, number>();
   const sends = new Set<string>();
   const place = n - (records[0]?.n ?? 0);
@@ -39,5 +39,5 @@ export function pastOf(records: readonly JournalRecord[], n: number): Past {
   return past;
 }
 
-export const isInPast = (past: Past, lane: NodeId | null, n: number): boolean =>
+export const isInPast = (past: CausalPast, lane: NodeId | null, n: number): boolean =>
   lane !== null && n <= (past.get(lane) ?? -1);

@@ -6,7 +6,7 @@ import type { ClientResult } from '../../../tikv/client/request.ts';
 import { duration, shown } from '../../state/format.ts';
 import { requestWords } from '../../topics/clients/request-words.ts';
 
-export type Shape =
+export type MarkShape =
   | 'step'
   | 'timer'
   | 'election'
@@ -17,15 +17,15 @@ export type Shape =
   | 'fault'
   | 'repair';
 
-export type Sign = readonly [shape: Shape, label: string];
+export type MarkSpec = readonly [shape: MarkShape, label: string];
 
-type SignOf<Type> = (event: EventOfType<Type>) => Sign | null;
+type SpecOf<Type> = (event: EventOfType<Type>) => MarkSpec | null;
 
 export type NodeEventType = Extract<LoomEvent['type'], `node/${string}`>;
 
 /** Every node lifecycle event needs an entry, since a lane would be misleading without its mark. Others are optional. */
-type Signs = { readonly [Type in NodeEventType]: SignOf<Type> } & {
-  readonly [Type in LoomEvent['type']]?: SignOf<Type>;
+type MarkSpecs = { readonly [Type in NodeEventType]: SpecOf<Type> } & {
+  readonly [Type in LoomEvent['type']]?: SpecOf<Type>;
 };
 
 const KILLED = {
@@ -34,10 +34,10 @@ const KILLED = {
   crash: () => t('crashes'),
 };
 
-const noSign = (): null => null;
+const noMark = (): null => null;
 
 /** The legend calls the green check “committed”, so only a write that is final gets one. */
-function resultSign(result: ClientResult): Sign {
+function resultMark(result: ClientResult): MarkSpec {
   if (result.type === 'buffered') return ['step', t('buffered')];
   const isCommitted =
     result.type === 'put' ||
@@ -47,16 +47,16 @@ function resultSign(result: ClientResult): Sign {
   return [isCommitted ? 'commit' : 'step', t('done')];
 }
 
-const SIGNS: Signs = {
+const MARKS: MarkSpecs = {
   'node/killed': ({ why }) => ['fault', KILLED[why]()],
   'node/panicked': () => ['fault', t('stops with an error')],
   'node/destroyed': () => ['fault', t('destroyed')],
   'node/paused': () => ['fault', t('paused')],
   'node/resumed': () => ['repair', t('resumes')],
   'node/booted': ({ incarnation }) => ['repair', incarnation > 1 ? t('restarts') : t('starts')],
-  'node/joined': noSign,
-  'node/clock-set': noSign,
-  'node/rule-asked': noSign,
+  'node/joined': noMark,
+  'node/clock-set': noMark,
+  'node/rule-asked': noMark,
   'raft/became-pre-candidate': () => ['timer', t('pre-candidate')],
   'raft/became-candidate': ({ term }) => ['election', t('candidate, term {term}', { term })],
   'raft/became-leader': ({ term }) => ['leader', t('leads term {term}', { term })],
@@ -86,13 +86,13 @@ const SIGNS: Signs = {
   ],
   'client/lock-met': ({ key }) => ['wait', t('{key} is locked', { key: shown(key) })],
   'client/op-ended': ({ outcome }) => {
-    if (outcome.status === 'ok') return resultSign(outcome.result);
+    if (outcome.status === 'ok') return resultMark(outcome.result);
     return ['fault', outcome.status === 'failed' ? t('failed') : t('undetermined')];
   },
 };
 
-export function signOf(event: LoomEvent): Sign | null {
+export function markSpecOf(event: LoomEvent): MarkSpec | null {
   // The compiler cannot tell from a lookup that each entry matches its own event type.
-  const sign = SIGNS[event.type] as ((event: LoomEvent) => Sign | null) | undefined;
-  return sign?.(event) ?? null;
+  const spec = MARKS[event.type] as ((event: LoomEvent) => MarkSpec | null) | undefined;
+  return spec?.(event) ?? null;
 }

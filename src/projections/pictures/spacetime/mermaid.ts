@@ -5,13 +5,13 @@ import { clipped, escapeControls } from '../../../base/printable.ts';
 import { t } from '../../../language/translate.ts';
 import { PD_NODE, type Micros } from '../../../tikv/ids.ts';
 import { clock, duration, nameAmong } from '../../state/format.ts';
-import type { Span } from '../../topics/journal/search.ts';
-import { lanesOf, regionsOf, type Diagram, type Item } from './diagram.ts';
+import type { Interval } from '../../topics/journal/search.ts';
+import { lanesOf, regionsOf, type Diagram, type DiagramItem } from './diagram.ts';
 import { excerptOf } from './excerpt.ts';
 import { silencesOf } from './time-axis.ts';
 
 /** Mermaid refuses a text of more than 50,000 characters, and a slide is full long before that. */
-const MOST_IN_MERMAID = 240;
+const MAX_ITEMS = 240;
 const LONGEST_TEXT = 60;
 const LONGEST_ESCAPED = 150;
 
@@ -29,7 +29,12 @@ function escaped(text: string): string {
 // Untranslated: this is Mermaid's syntax.
 const noteOver = (lanes: string, text: string): string => `Note over ${lanes}: ${text}`;
 
-function lineOf(item: Item, { to }: Span, everyone: string, namesRegions: boolean): string {
+function lineOf(
+  item: DiagramItem,
+  { to }: Interval,
+  everyone: string,
+  namesRegions: boolean,
+): string {
   const region = namesRegions && item.region !== null ? `R${item.region} ` : '';
   const text = `${region}${escaped(item.label)}`;
   if (item.type === 'mark') return noteOver(item.lane ?? everyone, text);
@@ -42,8 +47,8 @@ function lineOf(item: Item, { to }: Span, everyone: string, namesRegions: boolea
 }
 
 /** Messages are listed in the order in which they were sent. */
-export function mermaidOf(diagram: Diagram, range: Span): string {
-  const { span, items, omitted } = excerptOf(diagram, range, MOST_IN_MERMAID);
+export function mermaidOf(diagram: Diagram, range: Interval): string {
+  const { span, items, omitted } = excerptOf(diagram, range, MAX_ITEMS);
   const used = lanesOf(items);
   const lanes = used.length > 0 ? used : [PD_NODE];
   const everyone = [...new Set([lanes[0], lanes.at(-1)])].join(',');

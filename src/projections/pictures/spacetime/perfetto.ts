@@ -7,7 +7,7 @@ import type { JournalRecord } from '../../../sim/record.ts';
 import { idText, WORLD } from '../../../sim/record-id.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
-import { earlierMark } from '../../topics/commands/all.ts';
+import { earlierMark } from '../../topics/commands/command-words.ts';
 import { rpcName } from '../../topics/network/rpc-name.ts';
 import { nodeName } from '../../state/format.ts';
 import { requestWords } from '../../topics/clients/request-words.ts';

@@ -15,10 +15,10 @@ import {
  * The journal does not say whether a client is waiting for a read index round, so a round that starts within this time
  * after a call is shown.
  */
-const SOON: Micros = 500_000;
+const CALL_WINDOW: Micros = 500_000;
 
 /** Must be called with messages in journal order, because a response is routine if its request was. */
-export class Routine {
+export class RoutineFilter {
   readonly #reports = new Set<string>();
   readonly #calledAt = new Map<RegionId, Micros>();
   readonly #rounds = new Map<RegionId, { context: string; isRenewal: boolean }>();
@@ -41,7 +41,7 @@ export class Routine {
       return false;
     const { context = '', msgType } = message.message;
     if (msgType === 'MsgHeartbeat' && this.#rounds.get(region)?.context !== context) {
-      const isRenewal = at - (this.#calledAt.get(region) ?? -Infinity) > SOON;
+      const isRenewal = at - (this.#calledAt.get(region) ?? -Infinity) > CALL_WINDOW;
       this.#rounds.set(region, { context, isRenewal });
     }
     const round = this.#rounds.get(region);

@@ -6,13 +6,15 @@ import { labOf, recorded, runAll } from '../../../testing/harness/drivers/lab-of
 import { newWorld } from '../../state/world.ts';
 import { Diagram, isItemInPast, itemWords, lanesOf, regionsOf } from './diagram.ts';
 import { excerptOf, laneIn, rangeUpTo } from './excerpt.ts';
-import { filterFor, type Focus } from './focus.ts';
+import { filterFor, type DiagramFocus } from './focus.ts';
 import { isInPast, laneOf, pastOf } from './happens-before.ts';
-import { axisOf, instantAt, ticksOf, xAt } from './time-axis.ts';
+import { axisOf, timeAtX, ticksOf, xAt } from './time-axis.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
-const diagramOf = (records: readonly JournalRecord[], focus: Focus = { type: 'all' }): Diagram =>
-  new Diagram(filterFor(focus, records)).take(records, worldOf({ records }));
+const diagramOf = (
+  records: readonly JournalRecord[],
+  focus: DiagramFocus = { type: 'all' },
+): Diagram => new Diagram(filterFor(focus, records)).take(records, worldOf({ records }));
 
 /** S3 leads, stores a write, and is killed before anyone acknowledges it. */
 let failover: JournalRecord[];
@@ -117,7 +119,7 @@ test('silence is folded, and the rest of the time has one scale', () => {
   expect(new Set(scales).size).toBe(1);
   expect(xAt(axis, 9e6)).toBeCloseTo(900);
   for (const at of [...items.map((item) => item.at), ...ticksOf(axis, 60)])
-    expect(instantAt(axis, xAt(axis, at))).toBe(at);
+    expect(timeAtX(axis, xAt(axis, at))).toBe(at);
 });
 
 test('one transaction among many busy Regions has only its own messages', async () => {

@@ -2,10 +2,10 @@
 // scale.
 
 import type { Micros } from '../../../tikv/ids.ts';
-import type { Span } from '../../topics/journal/search.ts';
-import type { Item } from './diagram.ts';
+import type { Interval } from '../../topics/journal/search.ts';
+import type { DiagramItem } from './diagram.ts';
 
-export interface Stretch extends Span {
+export interface AxisSegment extends Interval {
   readonly left: number;
   readonly right: number;
   readonly folded: boolean;
@@ -20,7 +20,7 @@ const FOLD_WIDTH = 34;
 const FOLDS_SHARE = 0.3;
 
 /** Returns the long intervals within the span in which nothing is drawn. */
-export function silencesOf(items: readonly Item[], span: Span): Span[] {
+export function silencesOf(items: readonly DiagramItem[], span: Interval): Interval[] {
   const clamp = (at: Micros): Micros => Math.min(span.to, Math.max(span.from, at));
   const busy = items
     .flatMap((item): [Micros, Micros][] => {
@@ -29,7 +29,7 @@ export function silencesOf(items: readonly Item[], span: Span): Span[] {
       return [item.at, end].map((at) => [at, at]);
     })
     .toSorted(([a], [b]) => a - b);
-  const gaps: Span[] = [];
+  const gaps: Interval[] = [];
   let reached = span.from;
   for (const [from, to] of [...busy, [span.to, span.to] as const]) {
     if (clamp(from) > reached) gaps.push({ from: reached, to: clamp(from) });
@@ -41,7 +41,12 @@ export function silencesOf(items: readonly Item[], span: Span): Span[] {
 }
 
 /** Returns segments that cover the span from `left` to `right` without gaps. */
-export function axisOf(items: readonly Item[], span: Span, left: number, right: number): Stretch[] {
+export function axisOf(
+  items: readonly DiagramItem[],
+  span: Interval,
+  left: number,
+  right: number,
+): AxisSegment[] {
   const silences = silencesOf(items, span);
   const busy = silences.reduce((sum, { from, to }) => sum - (to - from), span.to - span.from);
   // A margin keeps a mark from sitting on the edge of a fold.
@@ -53,35 +58,35 @@ export function axisOf(items: readonly Item[], span: Span, left: number, right: 
   const foldWidth = Math.min(FOLD_WIDTH, (FOLDS_SHARE * (right - left)) / folds.length);
   const shown = busy + 2 * margin * folds.length;
   const scale = (right - left - foldWidth * folds.length) / Math.max(1, shown);
-  const stretches: Stretch[] = [];
+  const segments: AxisSegment[] = [];
   const add = (to: Micros, folded: boolean): void => {
-    const { to: from, right: x } = stretches.at(-1) ?? { to: span.from, right: left };
+    const { to: from, right: x } = segments.at(-1) ?? { to: span.from, right: left };
     const width = folded ? foldWidth : (to - from) * scale;
-    stretches.push({ from, to, left: x, right: x + width, folded });
+    segments.push({ from, to, left: x, right: x + width, folded });
   };
   for (const fold of folds) {
     add(fold.from, false);
     add(fold.to, true);
   }
   add(span.to, false);
-  return stretches;
+  return segments;
 }
 
 const between = (value: number, [a, b]: readonly number[], [c, d]: readonly number[]): number =>
   a === b ? c! : c! + Math.min(1, Math.max(0, (value - a!) / (b! - a!))) * (d! - c!);
 
-export function xAt(axis: readonly Stretch[], at: Micros): number {
+export function xAt(axis: readonly AxisSegment[], at: Micros): number {
   const { from, to, left, right } = axis.find((each) => at <= each.to) ?? axis.at(-1)!;
   return between(at, [from, to], [left, right]);
 }
 
-export function instantAt(axis: readonly Stretch[], x: number): Micros {
+export function timeAtX(axis: readonly AxisSegment[], x: number): Micros {
   const { from, to, left, right } = axis.find((each) => x <= each.right) ?? axis.at(-1)!;
   return Math.round(between(x, [left, right], [from, to]));
 }
 
 /** Returns round tick times outside the folds, spaced at least `apart` from each other. */
-export function ticksOf(axis: readonly Stretch[], apart: number): Micros[] {
+export function ticksOf(axis: readonly AxisSegment[], apart: number): Micros[] {
   const ticks: Micros[] = [];
   for (const { from, to, left, right, folded } of axis) {
     if (folded || right <= left) continue;

@@ -6,33 +6,33 @@ import { encodeKey } from '../../../tikv/mvcc/key.ts';
 import { regionHolds } from '../../../tikv/raftstore/region.ts';
 import { listed, nodeName, shown } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
-import { accountOf } from '../../topics/attempts/attempts.ts';
-import type { Unit } from '../../topics/attempts/units.ts';
-import { commandClause } from '../../topics/commands/all.ts';
-import { giverOf } from '../../topics/commands/given.ts';
-import { OWN_VOICE, type Voice } from '../../topics/wording/voice.ts';
-import { newRow, type Row } from './row.ts';
+import { txnHistoryOf } from '../../topics/attempts/attempts.ts';
+import type { WorkUnit } from '../../topics/attempts/units.ts';
+import { commandClause } from '../../topics/commands/command-words.ts';
+import { issuerOf } from '../../topics/commands/issued-command.ts';
+import { AS_USER, type Perspective } from '../../topics/wording/perspective.ts';
+import { newRow, type StepsRow } from './row.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { isAutomatic, type Command } from '../../../sim/command.ts';
 import { faultOf } from '../../../sim/commands/all.ts';
 
 /** Returns who issued a command, which only the page knows. */
-export type VoiceAt = (at: Micros, command: Command) => Voice;
+export type CommandPerspective = (at: Micros, command: Command) => Perspective;
 
 export function incidentRows(
   world: World,
-  units: readonly Unit[],
+  units: readonly WorkUnit[],
   keys: readonly Bytes[],
-  voiceAt: VoiceAt = () => OWN_VOICE,
-): Row[] {
-  const { incidents, keys: histories } = accountOf(world);
+  perspectiveAt: CommandPerspective = () => AS_USER,
+): StepsRow[] {
+  const { incidents, keys: histories } = txnHistoryOf(world);
   const locks = keys.flatMap((key) => histories.get(key)?.locks ?? []);
   const spans = units.map(({ n, endN, client, attempts }) => {
     const own = locks.filter(({ startTs }) => attempts.some((each) => each.startTs === startTs));
     return { client, from: n, to: Math.max(endN, ...own.map((lock) => lock.endN ?? Infinity)) };
   });
   const steps = units.flatMap(({ attempts }) => attempts.flatMap((attempt) => attempt.steps));
-  return incidents.flatMap(({ n, at, node, event }, place): Row | [] => {
+  return incidents.flatMap(({ n, at, node, event }, place): StepsRow | [] => {
     const client = node in world.clients ? node : null;
     if (
       !spans.some(
@@ -40,17 +40,18 @@ export function incidentRows(
       )
     )
       return [];
-    const row = (known: Partial<Row>): Row => newRow({ type: 'incident', n, client, ...known });
+    const row = (known: Partial<StepsRow>): StepsRow =>
+      newRow({ type: 'incident', n, client, ...known });
     if (event.type === 'fault') {
       const { command } = event.given;
       const label = commandClause(
         { ...event.given, standing: null },
-        giverOf(event.given, voiceAt(at, command)),
+        issuerOf(event.given, perspectiveAt(at, command)),
       );
       const isRepair = faultOf(command)?.does === 'repair';
       const isNewest =
         incidents.findLast((each) => each.event.type === 'fault')?.n === n &&
-        voiceAt(at, command).actor === 'you' &&
+        perspectiveAt(at, command).actor === 'you' &&
         !isAutomatic(command);
       return row({
         label,
@@ -60,8 +61,8 @@ export function incidentRows(
     }
     if (event.type === 'client-died') {
       const before = incidents[place - 1];
-      const isTold = before?.event.type === 'fault' && before.node === node && before.at === at;
-      return isTold
+      const isReported = before?.event.type === 'fault' && before.node === node && before.at === at;
+      return isReported
         ? []
         : row({ label: t('{client} lost power', { client: node }), tone: 'fault' });
     }

@@ -5,12 +5,16 @@ import { t } from '../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { duration, shown } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
-import type { KeyHistory, Lock, Version } from '../../topics/attempts/key-histories.ts';
-import { valueIn } from '../../topics/clients/unseen.ts';
-import { leaderOfKey, versionsOfKey } from '../../topics/transactions/key-home.ts';
+import type {
+  KeyHistory,
+  HistoryLock,
+  HistoryVersion,
+} from '../../topics/attempts/key-histories.ts';
+import { valueIn } from '../../topics/clients/other-key-space.ts';
+import { leaderOfKey, versionsOfKey } from '../../topics/transactions/key-lookup.ts';
 import { expiryOf, txnOf } from '../../topics/transactions/transaction.ts';
 import { tsWord, txnName } from '../../topics/transactions/txn-words.ts';
-import { newRow, type Row } from './row.ts';
+import { newRow, type StepsRow } from './row.ts';
 
 export interface StackedVersion {
   /** Zero for the time before the key's first version. */
@@ -41,10 +45,10 @@ export interface KeyStack {
   readonly locks: readonly StackedLock[];
 }
 
-const NO_VERSION: Version = { n: -1, startTs: 0, commitTs: 0, value: null };
+const NO_VERSION: HistoryVersion = { n: -1, startTs: 0, commitTs: 0, value: null };
 
 /** Returns the row that made a change, or else the first row after it. */
-function rowAt(rows: readonly Row[], n: number): number {
+function rowAt(rows: readonly StepsRow[], n: number): number {
   const own = rows.findIndex(({ changes }) => changes.includes(n));
   const next = own >= 0 ? own : rows.findIndex((row) => row.n > n);
   return next < 0 ? rows.length : next;
@@ -55,9 +59,9 @@ export function stackKeys(
   world: World,
   now: Micros,
   histories: ReadonlyMap<Bytes, KeyHistory>,
-  steps: readonly Row[],
-): { readonly rows: Row[]; readonly stacks: KeyStack[] } {
-  const gaps: Row[][] = Array.from({ length: steps.length + 1 }, () => []);
+  steps: readonly StepsRow[],
+): { readonly rows: StepsRow[]; readonly stacks: KeyStack[] } {
+  const gaps: StepsRow[][] = Array.from({ length: steps.length + 1 }, () => []);
   const placed = [...histories].map(([key, { versions, locks }]) => {
     const all = [NO_VERSION, ...versions].map((version) => {
       const place = rowAt(steps, version.n);
@@ -74,7 +78,7 @@ export function stackKeys(
         read.some((link) => link.commitTs === commitTs)
       );
     });
-    const rowOf = ({ place, isNew }: (typeof kept)[number], i: number): Row | undefined => {
+    const rowOf = ({ place, isNew }: (typeof kept)[number], i: number): StepsRow | undefined => {
       const gap = gaps[place];
       if (isNew || gap === undefined) return steps[place];
       const depth = i - kept.findIndex((each) => each.place === place);
@@ -108,7 +112,7 @@ export function stackKeys(
       // A transaction that is not shown may have removed the lock in the middle of the folded step that took it.
       if (to !== null && to <= from) return [];
       const holder = txnName(world, lock.startTs);
-      const life = to === null ? lifeOf(world, now, key, lock) : null;
+      const life = to === null ? timeLeftOf(world, now, key, lock) : null;
       return { startTs: lock.startTs, from, to, holder, label: lockLabel(key, lock, holder), life };
     }),
   }));
@@ -117,7 +121,7 @@ export function stackKeys(
 
 function lockLabel(
   key: Bytes,
-  { value, primary, isPrewritten, isPessimistic, endN }: Lock,
+  { value, primary, isPrewritten, isPessimistic, endN }: HistoryLock,
   holder: string,
 ): string {
   // In the rows where its label appears, a pessimistic lock had no value yet.
@@ -144,7 +148,12 @@ export function lockExpiry(world: World, key: Bytes): Micros | null {
 
 const TENTH: Micros = 100_000;
 
-function lifeOf(world: World, now: Micros, key: Bytes, { startTs }: Lock): string | null {
+function timeLeftOf(
+  world: World,
+  now: Micros,
+  key: Bytes,
+  { startTs }: HistoryLock,
+): string | null {
   const txn = txnOf(world, startTs);
   const expiry = txn?.endedAt === null && !txn.heldAt ? null : lockExpiry(world, key);
   if (expiry === null) return null;

@@ -4,23 +4,23 @@
 import { t } from '../../../language/translate.ts';
 import { shown } from '../../state/format.ts';
 import type { StepPart } from '../../topics/attempts/attempt.ts';
-import { accountOf } from '../../topics/attempts/attempts.ts';
-import { regionOfKey } from '../../topics/transactions/key-home.ts';
+import { txnHistoryOf } from '../../topics/attempts/attempts.ts';
+import { regionOfKey } from '../../topics/transactions/key-lookup.ts';
 import { stageNames, txnStages } from '../../topics/transactions/stages.ts';
 import { txnOf } from '../../topics/transactions/transaction.ts';
 import { tsWord, txnName } from '../../topics/transactions/txn-words.ts';
-import type { StepAsk } from './read-rows.ts';
-import { newRow, type Link, type Row } from './row.ts';
-import { few } from './step-words.ts';
+import type { StepContext } from './read-rows.ts';
+import { newRow, type KeyLink, type StepsRow } from './row.ts';
+import { shortList } from './step-words.ts';
 
 type Group = readonly [StepPart, ...StepPart[]];
 
 /** The keys of one request change at the same instant, and share a row. */
-export function partRows(ask: StepAsk): Row[] {
+export function partRows(context: StepContext): StepsRow[] {
   const groups: [StepPart, ...StepPart[]][] = [];
-  for (const part of ask.step.parts) {
+  for (const part of context.step.parts) {
     // A wait that never began and an answer that changes nothing need no rows.
-    const isRefused = ask.step.parts.some(
+    const isRefused = context.step.parts.some(
       ({ type, key, at }) => type === 'deadlock' && key === part.key && at === part.at,
     );
     if (part.type === 'met' ? isRefused : part.type === 'asked' && part.status === 'alive')
@@ -36,19 +36,20 @@ export function partRows(ask: StepAsk): Row[] {
       n: group[0].n,
       isPart: true,
       changes: group.map(({ n }) => n),
-      ...partWords(ask, group),
+      ...partWords(context, group),
     }),
   );
 }
 
-function partWords(ask: StepAsk, group: Group): Partial<Row> {
-  const { world, attempt, step } = ask;
+function partWords(context: StepContext, group: Group): Partial<StepsRow> {
+  const { world, attempt, step } = context;
   const [part] = group;
   const { lockTs } = part;
-  const keys = few(group.map(({ key }) => shown(key)));
+  const keys = shortList(group.map(({ key }) => shown(key)));
   const holder = txnName(world, lockTs);
   const isOwn = lockTs === attempt.startTs;
-  const links = (type: Link['type']): Link[] => group.map(({ key }) => ({ key, type, lockTs }));
+  const links = (type: KeyLink['type']): KeyLink[] =>
+    group.map(({ key }) => ({ key, type, lockTs }));
   const decides =
     isOwn && txnOf(world, lockTs)?.committedAt === part.at
       ? t('{name} is committed', { name: holder })
@@ -108,14 +109,14 @@ function partWords(ask: StepAsk, group: Group): Partial<Row> {
         )
           ? t('Answer from {key}', { key: keys })
           : t('Ask {key}', { key: keys }),
-        note: answerWords(ask, part),
+        note: answerWords(context, part),
         links: links('ask'),
       };
     case 'deadlock':
       return {
         label: stageNames('lock', true, keys)[0],
         note: t('deadlock'),
-        why: few(
+        why: shortList(
           part.circle.map(({ txn, waitForTxn }) =>
             t('{name} waits for {holder}', {
               name: txnName(world, txn),
@@ -131,7 +132,7 @@ function partWords(ask: StepAsk, group: Group): Partial<Row> {
 }
 
 function answerWords(
-  { world }: StepAsk,
+  { world }: StepContext,
   { status, commitTs }: StepPart & { type: 'asked' },
 ): string {
   if (commitTs !== null) return t('committed at {ts}', { ts: tsWord(world, commitTs) });
@@ -140,11 +141,11 @@ function answerWords(
 }
 
 /** Returns rows for the requests that a commit has not sent, because it is held or its client died. */
-export function plannedRows({ world, attempt, step }: StepAsk): Row[] {
+export function plannedRows({ world, attempt, step }: StepContext): StepsRow[] {
   const txn =
     step.does === 'commit' && attempt.end !== 'failed' ? txnOf(world, attempt.startTs ?? -1) : null;
   if (txn === null) return [];
-  const { incidents, keys: histories } = accountOf(world);
+  const { incidents, keys: histories } = txnHistoryOf(world);
   const death = incidents.find(
     ({ n, node, event }) => event.type === 'client-died' && node === attempt.client && n > step.n,
   );
@@ -176,7 +177,7 @@ export function plannedRows({ world, attempt, step }: StepAsk): Row[] {
           ?.locks.some((lock) => lock.startTs === txn.startTs && (lock.endN ?? Infinity) > n));
     const left = keys.filter((key) => !isOver(key));
     if (left.length === 0) return [];
-    const [label] = stageNames(kind, txn.pessimistic, few(left.map(shown)));
+    const [label] = stageNames(kind, txn.pessimistic, shortList(left.map(shown)));
     const note = death === undefined ? t('not sent yet') : t('never sent');
     return newRow({
       id: `${step.n}/${kind}/${left[0]}`,

@@ -6,27 +6,27 @@ import { shown, valueWord } from '../../state/format.ts';
 import type { Pair } from '../../state/txn-log.ts';
 import type { World } from '../../state/world.ts';
 import { readTsOf, seenBy } from '../../topics/attempts/accesses.ts';
-import type { Attempt, Step } from '../../topics/attempts/attempt.ts';
+import type { TxnAttempt, TxnStep } from '../../topics/attempts/attempt.ts';
 import type { KeyHistory } from '../../topics/attempts/key-histories.ts';
 import { tsWord, txnName } from '../../topics/transactions/txn-words.ts';
-import type { Link, Row } from './row.ts';
-import { few } from './step-words.ts';
+import type { KeyLink, StepsRow } from './row.ts';
+import { shortList } from './step-words.ts';
 
-export interface StepAsk {
+export interface StepContext {
   readonly world: World;
   /** The keys that the table shows. */
   readonly histories: ReadonlyMap<Bytes, KeyHistory>;
-  readonly attempt: Attempt;
-  readonly step: Step;
+  readonly attempt: TxnAttempt;
+  readonly step: TxnStep;
 }
 
 interface Source {
-  readonly link?: Link;
+  readonly link?: KeyLink;
   readonly note?: string;
   readonly why?: string;
 }
 
-function sourceOf({ world, histories, attempt, step }: StepAsk, [key, value]: Pair): Source {
+function sourceOf({ world, histories, attempt, step }: StepContext, [key, value]: Pair): Source {
   const readTs = readTsOf(attempt, step, key);
   if (readTs === null) return { note: t('its own write') };
   const endN = step.endN ?? Infinity;
@@ -55,7 +55,7 @@ function sourceOf({ world, histories, attempt, step }: StepAsk, [key, value]: Pa
   const alike = all.filter((each) => each.value === value);
   const source = alike.findLast(({ commitTs }) => commitTs <= readTs) ?? alike[0];
   if (source === undefined) return {};
-  const link: Link = { key, type: 'read', commitTs: source.commitTs };
+  const link: KeyLink = { key, type: 'read', commitTs: source.commitTs };
   const newer = versions.find(({ commitTs }) => commitTs > Math.max(readTs, source.commitTs));
   if (newer === undefined) return { link };
   const why = t(
@@ -70,10 +70,10 @@ function sourceOf({ world, histories, attempt, step }: StepAsk, [key, value]: Pa
   return { link, why };
 }
 
-export function readAnswer(ask: StepAsk, values: readonly Pair[]): Partial<Row> {
-  const { range } = ask.step;
-  const keys = [...ask.histories.keys()];
-  const sources = seenBy(ask.step, keys).map((pair) => sourceOf(ask, pair));
+export function readAnswer(context: StepContext, values: readonly Pair[]): Partial<StepsRow> {
+  const { range } = context.step;
+  const keys = [...context.histories.keys()];
+  const sources = seenBy(context.step, keys).map((pair) => sourceOf(context, pair));
   const why = sources.find((source) => source.why)?.why;
   const byKey = new Map(values);
   const found = values.flatMap(([key, value]) =>
@@ -85,11 +85,11 @@ export function readAnswer(ask: StepAsk, values: readonly Pair[]): Partial<Row> 
     ...(why && { tone: 'replication' }),
     ...(range === undefined
       ? {
-          value: few(ask.step.keys.map((key) => valueWord(byKey.get(key) ?? null))),
+          value: shortList(context.step.keys.map((key) => valueWord(byKey.get(key) ?? null))),
           ...(values.length === 1 && sources[0]?.note && { note: sources[0].note }),
         }
       : {
-          note: found.length === 0 ? t('no keys') : few(found),
+          note: found.length === 0 ? t('no keys') : shortList(found),
           bracket: keys.filter((key) => isInRange(key, range)),
         }),
   };

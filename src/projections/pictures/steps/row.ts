@@ -6,7 +6,7 @@ import type { StepKind } from '../../../sim/mark.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { StepPart } from '../../topics/attempts/attempt.ts';
 
-export interface Link {
+export interface KeyLink {
   readonly key: Bytes;
   /** `read`, `ask` and `met` arrows point at the row. The others point at the key. */
   readonly type: 'read' | 'ask' | 'met' | 'lock' | 'commit' | 'unlock' | 'wait' | 'refused';
@@ -16,7 +16,7 @@ export interface Link {
   readonly lockTs?: number;
 }
 
-export interface Row {
+export interface StepsRow {
   readonly id: string;
   /** A `gap` makes space for a version that no row wrote. An `unsent` step was reached but sent no request of its own. */
   readonly type: StepKind | StepPart['type'] | 'start' | 'planned' | 'unsent' | 'incident' | 'gap';
@@ -32,7 +32,7 @@ export interface Row {
   readonly value?: string;
   readonly why?: string | undefined;
   readonly tone: 'plain' | 'lock' | 'commit' | 'fault' | 'replication' | 'election';
-  readonly links: readonly Link[];
+  readonly links: readonly KeyLink[];
   /** The keys that a scan covers. */
   readonly bracket?: readonly Bytes[];
   /** The numbers of the records in which the row's keys changed. */
@@ -51,7 +51,7 @@ export interface Row {
   readonly undo?: { readonly at: Micros; readonly command: Command };
 }
 
-export const newRow = (known: Pick<Row, 'type' | 'n'> & Partial<Row>): Row => ({
+export const newRow = (known: Pick<StepsRow, 'type' | 'n'> & Partial<StepsRow>): StepsRow => ({
   id: `${known.type}/${known.n}/${known.label ?? ''}`,
   client: null,
   txn: '',

@@ -7,22 +7,22 @@ import { commitTsOf } from '../../topics/attempts/units.ts';
 import { conflictCause, type ConflictCause } from '../../topics/transactions/conflict-words.ts';
 import { tsWord } from '../../topics/transactions/txn-words.ts';
 import { partRows, plannedRows } from './part-rows.ts';
-import { readAnswer, type StepAsk } from './read-rows.ts';
-import { newRow, type Row } from './row.ts';
-import { few, stepLabel } from './step-words.ts';
+import { readAnswer, type StepContext } from './read-rows.ts';
+import { newRow, type StepsRow } from './row.ts';
+import { shortList, stepLabel } from './step-words.ts';
 
 export interface StepRows {
   /** Null if the step has more to show than one row can. */
-  readonly folded: Row | null;
-  readonly unfolded: readonly Row[];
+  readonly folded: StepsRow | null;
+  readonly unfolded: readonly StepsRow[];
   /** The detail rows add nothing to the collapsed row, unless another client's row comes between them. */
   readonly isSimple: boolean;
 }
 
-export function stepRows(ask: StepAsk): StepRows {
-  const { attempt, step } = ask;
+export function stepRows(context: StepContext): StepRows {
+  const { attempt, step } = context;
   const { client, name: txn, startTs } = attempt;
-  const owned = (row: Row): Row => ({
+  const owned = (row: StepsRow): StepsRow => ({
     ...row,
     client,
     txn,
@@ -30,15 +30,15 @@ export function stepRows(ask: StepAsk): StepRows {
     step: step.n,
     ...(attempt.origin !== 'program' && { op: step.op }),
   });
-  const parts = partRows(ask);
-  const planned = plannedRows(ask);
+  const parts = partRows(context);
+  const planned = plannedRows(context);
   const isOver = step.endN !== null;
   const result = newRow({
     id: `${step.n}/${step.keys[0] ?? ''}`,
     type: step.does,
     n: step.endN ?? step.n,
-    label: labelOf(ask),
-    ...resultOf(ask),
+    label: labelOf(context),
+    ...resultOf(context),
   });
   const hasMet = parts.some(({ type }) => type === 'met');
   const deadlock = parts.findLast(({ type }) => type === 'deadlock');
@@ -49,7 +49,7 @@ export function stepRows(ask: StepAsk): StepRows {
       link === links.findLast(({ key }) => key === link.key) &&
       (link.type === 'lock' || link.type === 'commit' || step.does === 'rollback'),
   );
-  const folded: Row = {
+  const folded: StepsRow = {
     ...result,
     ...(deadlock && step.failure && { ...deadlock, label: result.label, isPart: false }),
     n: parts.at(-1)?.n ?? result.n,
@@ -59,27 +59,32 @@ export function stepRows(ask: StepAsk): StepRows {
   const canFold = planned.length === 0 && (isOver || parts.length === 0);
   return {
     folded: canFold ? owned(folded) : null,
-    unfolded: [...unfold(ask, result, parts, planned.length > 0), ...planned].map(owned),
+    unfolded: [...unfold(context, result, parts, planned.length > 0), ...planned].map(owned),
     isSimple:
       parts.length === 0 ||
       (step.does !== 'commit' && (!hasMet || (deadlock !== undefined && step.failure !== null))),
   };
 }
 
-function labelOf({ attempt, step }: StepAsk): string {
+function labelOf({ attempt, step }: StepContext): string {
   const onlyLists = step.does === 'lock' && !attempt.mode.pessimistic && step.ops.length === 1;
-  return onlyLists ? t('Lock {keys}', { keys: few(step.keys.map(shown)) }) : stepLabel(step);
+  return onlyLists ? t('Lock {keys}', { keys: shortList(step.keys.map(shown)) }) : stepLabel(step);
 }
 
-function unfold({ step }: StepAsk, result: Row, parts: readonly Row[], isPlanned: boolean): Row[] {
+function unfold(
+  { step }: StepContext,
+  result: StepsRow,
+  parts: readonly StepsRow[],
+  isPlanned: boolean,
+): StepsRow[] {
   const [first, ...rest] = parts;
   if (first === undefined) return isPlanned ? [] : [result];
   const hasFailed = result.tone === 'fault' && !parts.some(({ type }) => type === 'deadlock');
   if (step.does === 'commit') return hasFailed ? [...parts, result] : [...parts];
-  const head: Row = { ...first, label: result.label, isPart: false };
+  const head: StepsRow = { ...first, label: result.label, isPart: false };
   if (!hasFailed && (step.values === null || step.endN === null || step.failure !== null))
     return [head, ...rest];
-  const keys = few(step.keys.map(shown));
+  const keys = shortList(step.keys.map(shown));
   const isAgain = step.does === 'read' && !parts.some(({ type }) => type === 'locked');
   const last = rest.at(-1);
   // The response that grants a lock also carries the key's value.
@@ -95,20 +100,20 @@ function unfold({ step }: StepAsk, result: Row, parts: readonly Row[], isPlanned
         links: [...last.links, ...result.links],
       },
     ];
-  const again: Partial<Row> = { label: t('Read {keys} again', { keys }), tone: 'replication' };
+  const again: Partial<StepsRow> = { label: t('Read {keys} again', { keys }), tone: 'replication' };
   return [head, ...rest, { ...result, isPart: true, ...(isAgain && !hasFailed && again) }];
 }
 
-function resultOf(ask: StepAsk): Partial<Row> {
-  const { world, attempt, step } = ask;
+function resultOf(context: StepContext): Partial<StepsRow> {
+  const { world, attempt, step } = context;
   const isLast = step === attempt.steps.at(-1);
   if (step.failure !== null || (isLast && attempt.end === 'failed'))
-    return { tone: 'fault', ...failureOf(ask) };
+    return { tone: 'fault', ...failureOf(context) };
   if (step.endN === null)
     return { note: attempt.end === 'died' ? t('no answer') : t('no answer yet') };
   const hasLocked = step.parts.some(({ type }) => type === 'locked');
   const locking = hasLocked && ({ tone: 'lock', note: t('locked') } as const);
-  if (step.values !== null) return { ...locking, ...readAnswer(ask, step.values) };
+  if (step.values !== null) return { ...locking, ...readAnswer(context, step.values) };
   if (isReading(step))
     return {
       ...(step.does === 'lock' && !attempt.mode.pessimistic && { note: t('at the commit') }),
@@ -134,7 +139,7 @@ const CAUSES: Partial<Record<ConflictCause, string>> = {
 };
 
 /** Keeps the reason short, because the headline and Why give it in full. */
-function failureOf({ world, attempt, step }: StepAsk): Partial<Row> {
+function failureOf({ world, attempt, step }: StepContext): Partial<StepsRow> {
   if (step.failure?.status === 'undetermined') return { note: t('outcome unknown') };
   const conflict = step === attempt.steps.at(-1) ? conflictOf(world, attempt) : null;
   if (conflict !== null) {

@@ -6,12 +6,12 @@ import { t } from '../../../language/translate.ts';
 import type { Mode, StepKind } from '../../../sim/mark.ts';
 import { series, shown } from '../../state/format.ts';
 import { isBalance } from '../../state/mvcc.ts';
-import type { Step } from '../../topics/attempts/attempt.ts';
+import type { TxnStep } from '../../topics/attempts/attempt.ts';
 
 const NAMED_MAX = 4;
 const EXPRESSION_MAX = 40;
 
-export function few(words: readonly string[]): string {
+export function shortList(words: readonly string[]): string {
   const more = words.length - NAMED_MAX;
   return series([
     ...words.slice(0, NAMED_MAX),
@@ -19,7 +19,7 @@ export function few(words: readonly string[]): string {
   ]);
 }
 
-type Labeled = Pick<Step, 'does' | 'keys' | 'value' | 'expression'> & {
+type Labeled = Pick<TxnStep, 'does' | 'keys' | 'value' | 'expression'> & {
   readonly range?: BytesRange;
 };
 
@@ -45,7 +45,7 @@ function writtenWords({ value, expression }: Labeled): string {
 }
 
 export function stepLabel(step: Labeled): string {
-  const key = few(step.keys.map(shown));
+  const key = shortList(step.keys.map(shown));
   switch (step.does) {
     case 'read':
       return t('Read {name}', { name: key });

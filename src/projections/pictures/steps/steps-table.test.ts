@@ -2,7 +2,12 @@
 // issues.
 
 import { expect, test } from 'vitest';
-import { byHand, linesOf, tableOf, textOf } from '../../../testing/harness/drivers/by-hand.ts';
+import {
+  byHand,
+  stepLines,
+  tableOf,
+  stepsTextOf,
+} from '../../../testing/harness/drivers/by-hand.ts';
 import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import {
   getAt,
@@ -54,7 +59,7 @@ test.each([
     /Read bob, ann → 5, 100/,
   ],
 ] as const)('it shows %s', async (_, mode, steps, words) => {
-  expect(textOf(await byHand(steps, mode))).toMatch(words);
+  expect(stepsTextOf(await byHand(steps, mode))).toMatch(words);
 });
 
 test('reads outside any transaction run side by side, and beside an open one', async () => {
@@ -66,7 +71,7 @@ test('reads outside any transaction run side by side, and beside an open one', a
     'settle',
   ]);
   expect(
-    textOf(lab)
+    stepsTextOf(lab)
       .match(/^c\d.*/gm)
       ?.toSorted(),
   ).toEqual(['c1: Read ann → 100', 'c2: Read ann, bob → 100, 100', 'c2: Read bob → 100']);
@@ -77,8 +82,8 @@ test('a deleted range takes its versions and locks with it, and leaves nothing t
     '1 write ann 5, 2 read bob, join c3, c3: delete-range a c --txn',
     'pessimistic',
   );
-  expect(textOf(lab)).toMatch(/ann: not found\nbob: not found$/);
-  await runAll(lab, linesOf('2 read ann, 1 rollback, 2 commit'));
+  expect(stepsTextOf(lab)).toMatch(/ann: not found\nbob: not found$/);
+  await runAll(lab, stepLines('2 read ann, 1 rollback, 2 commit'));
   expect(tableOf(lab).verdict).toMatchObject({ why: 'unseen' });
 });
 
@@ -96,7 +101,7 @@ test('an outside program’s transaction is drawn, but not judged', async () => 
   const startTs = await program.tso();
   await program.ask('s1', getAt('ann', startTs));
   await program.ask('s1', prewriteOf(startTs, { ann: '5' }));
-  expect(textOf(program.lab)).toMatch(/Read ann → not found.*Write ann = 5.*locked by/s);
+  expect(stepsTextOf(program.lab)).toMatch(/Read ann → not found.*Write ann = 5.*locked by/s);
   await program.ask('s1', {
     type: 'commit',
     keys: ['ann'],
@@ -104,11 +109,11 @@ test('an outside program’s transaction is drawn, but not judged', async () => 
     commitTs: await program.tso(),
   });
   await program.run('commit', 'settle');
-  expect(textOf(program.lab)).toMatch(/Commit \(at 4\).*ann: not found, 5 @4\n/s);
+  expect(stepsTextOf(program.lab)).toMatch(/Commit \(at 4\).*ann: not found, 5 @4\n/s);
   expect(tableOf(program.lab).verdict).toMatchObject({ why: 'unseen' });
 });
 
 test('a held commit still plans the lock that a stale Region cache sent to the wrong Region', async () => {
   const lab = await byHand('1 write ann 1, 1 write bob 2, 1 commit --step, continue');
-  expect(textOf(lab)).toContain('A: Lock ann (prewrite)\nA: Lock bob (not sent yet)');
+  expect(stepsTextOf(lab)).toContain('A: Lock ann (prewrite)\nA: Lock bob (not sent yet)');
 });

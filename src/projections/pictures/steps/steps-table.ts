@@ -4,23 +4,23 @@
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
-import { isBare } from '../../state/mvcc.ts';
+import { isEmptyKey } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
-import type { Step } from '../../topics/attempts/attempt.ts';
-import { accountOf } from '../../topics/attempts/attempts.ts';
-import { operation } from '../../topics/cluster/questions.ts';
-import { wholeHistory, type KeyHistory } from '../../topics/attempts/key-histories.ts';
-import { newestOverlap, unitsOf, type Unit } from '../../topics/attempts/units.ts';
-import { JUDGED_MAX, verdictOf, type Verdict } from '../../topics/attempts/verdict.ts';
-import { versionsNow } from '../../topics/transactions/key-home.ts';
+import type { TxnStep } from '../../topics/attempts/attempt.ts';
+import { txnHistoryOf } from '../../topics/attempts/attempts.ts';
+import { operation } from '../../topics/cluster/selectors.ts';
+import { fullHistory, type KeyHistory } from '../../topics/attempts/key-histories.ts';
+import { newestOverlap, unitsOf, type WorkUnit } from '../../topics/attempts/units.ts';
+import { JUDGED_MAX, verdictOf, type SerialVerdict } from '../../topics/attempts/verdict.ts';
+import { versionsNow } from '../../topics/transactions/key-lookup.ts';
 import { tsWord } from '../../topics/transactions/txn-words.ts';
-import { incidentRows, type VoiceAt } from './incident-rows.ts';
+import { incidentRows, type CommandPerspective } from './incident-rows.ts';
 import { stackKeys, type KeyStack } from './key-stacks.ts';
-import { newRow, type Row } from './row.ts';
+import { newRow, type StepsRow } from './row.ts';
 import { stepRows } from './step-rows.ts';
 import { MODE_WORDS } from './step-words.ts';
 
-export interface TableAsk {
+export interface StepsTableOptions {
   /** These keys are shown even if nobody uses them. The last has the highest priority. */
   readonly keys?: readonly Bytes[];
   /** How many older transactions are shown besides the newest. */
@@ -32,43 +32,45 @@ export interface TableAsk {
   /** Only the transaction with this start timestamp is shown, unfolded. */
   readonly only?: number;
   /** Overrides the verdict on the newest transactions. Null hides the verdict. */
-  readonly verdict?: Verdict | null;
+  readonly verdict?: SerialVerdict | null;
   /** Rows for anything not in the journal, such as a schedule step that was never issued. */
-  readonly extraRows?: readonly Row[];
+  readonly extraRows?: readonly StepsRow[];
   readonly keysShown?: number;
-  readonly voiceAt?: VoiceAt;
+  readonly perspectiveAt?: CommandPerspective;
 }
 
 export interface StepsTable {
   readonly clients: readonly NodeId[];
-  readonly rows: readonly Row[];
+  readonly rows: readonly StepsRow[];
   readonly stacks: readonly KeyStack[];
   readonly hiddenKeys: number;
   readonly hiddenTransactions: number;
-  readonly verdict: Verdict | null;
+  readonly verdict: SerialVerdict | null;
 }
 
 const KEYS_SHOWN = 4;
 /** A transaction with more steps shows only its newest. */
 const STEPS_SHOWN = 60;
 
-export function stepsTable(world: World, now: Micros, ask: TableAsk = {}): StepsTable {
-  const { only, older = 0, keysShown = KEYS_SHOWN } = ask;
+export function stepsTable(world: World, now: Micros, options: StepsTableOptions = {}): StepsTable {
+  const { only, older = 0, keysShown = KEYS_SHOWN } = options;
   const all = unitsOf(world);
-  const own = (ask.isNewestOnly ? newestOverlap(all) : all).filter(
-    ({ isSetup, attempts }) => !isSetup || attempts.some(isAsked),
+  const own = (options.isNewestOnly ? newestOverlap(all) : all).filter(
+    ({ isSetup, attempts }) => !isSetup || attempts.some(isUserScan),
   );
   const units =
     only === undefined
-      ? own.filter(({ fate }, place) => fate === 'open' || place >= own.length - JUDGED_MAX - older)
+      ? own.filter(
+          ({ status }, place) => status === 'open' || place >= own.length - JUDGED_MAX - older,
+        )
       : all.filter(({ attempts }) => attempts.some(({ startTs }) => startTs === only));
-  const ranked = rankedKeys(world, units, ask.keys ?? []);
+  const ranked = rankedKeys(world, units, options.keys ?? []);
   const keys = ranked.slice(0, keysShown).toSorted();
-  const logged = accountOf(world).keys;
-  const histories = new Map(keys.map((key) => [key, wholeHistory(world, key, logged.get(key))]));
-  const verdict = ask.verdict === undefined ? verdictOf(world, all) : ask.verdict;
+  const logged = txnHistoryOf(world).keys;
+  const histories = new Map(keys.map((key) => [key, fullHistory(world, key, logged.get(key))]));
+  const verdict = options.verdict === undefined ? verdictOf(world, all) : options.verdict;
   const marked = verdict?.type === 'wrong' ? verdict.anomaly.steps : [];
-  const rows = rowsOf(world, units, histories, ask).map((row) =>
+  const rows = rowsOf(world, units, histories, options).map((row) =>
     marked.includes(row.step ?? -1) && !row.isPart ? { ...row, isMarked: true } : row,
   );
   return {
@@ -81,20 +83,20 @@ export function stepsTable(world: World, now: Micros, ask: TableAsk = {}): Steps
 }
 
 /** A scan from a client's form runs in one of Loom's setup transactions, which provides its timestamp. */
-const isAsked = ({ steps }: Unit['attempts'][number]): boolean => steps[0]?.does === 'scan';
+const isUserScan = ({ steps }: WorkUnit['attempts'][number]): boolean => steps[0]?.does === 'scan';
 
 /** The newest step's keys come first, then the contested ones, and then those that were used last. */
-function rankedKeys(world: World, units: readonly Unit[], wanted: readonly Bytes[]): Bytes[] {
+function rankedKeys(world: World, units: readonly WorkUnit[], wanted: readonly Bytes[]): Bytes[] {
   const uses = units
     .flatMap((unit) =>
       unit.attempts.flatMap(({ steps }) => steps.map(({ n, keys }) => ({ n, keys, unit }))),
     )
     .toSorted((a, b) => b.n - a.n);
-  const users = new Map<Bytes, Set<Unit>>();
+  const users = new Map<Bytes, Set<WorkUnit>>();
   for (const { keys, unit } of uses)
-    for (const key of keys) users.set(key, (users.get(key) ?? new Set<Unit>()).add(unit));
+    for (const key of keys) users.set(key, (users.get(key) ?? new Set<WorkUnit>()).add(unit));
   const contested = [...users].flatMap(([key, each]) => (each.size > 1 ? key : []));
-  const stored = versionsNow(world).flatMap((rows) => (isBare(rows) ? [] : rows.key));
+  const stored = versionsNow(world).flatMap((rows) => (isEmptyKey(rows) ? [] : rows.key));
   const newest = uses.find(({ keys }) => keys.length > 0)?.keys.slice(0, 2) ?? [];
   return [
     ...new Set([
@@ -111,10 +113,10 @@ function rankedKeys(world: World, units: readonly Unit[], wanted: readonly Bytes
 
 function rowsOf(
   world: World,
-  units: readonly Unit[],
+  units: readonly WorkUnit[],
   histories: ReadonlyMap<Bytes, KeyHistory>,
-  ask: TableAsk,
-): Row[] {
+  options: StepsTableOptions,
+): StepsRow[] {
   const steps = units.flatMap(({ attempts }) =>
     attempts
       .flatMap((attempt) => attempt.steps.map((step) => ({ attempt, step })))
@@ -123,20 +125,20 @@ function rowsOf(
   );
   const others = [
     ...units.flatMap((unit) => startRow(world, unit)),
-    ...incidentRows(world, units, [...histories.keys()], ask.voiceAt),
-    ...(ask.extraRows ?? []),
+    ...incidentRows(world, units, [...histories.keys()], options.perspectiveAt),
+    ...(options.extraRows ?? []),
   ];
   const everything = inOrder([...others, ...steps.flatMap(({ unfolded }) => unfolded)]);
   const newest = Math.max(...steps.map(({ step }) => step.n));
-  const chosen = steps.flatMap(({ step, folded, unfolded, isSimple }): readonly Row[] => {
+  const chosen = steps.flatMap(({ step, folded, unfolded, isSimple }): readonly StepsRow[] => {
     const first = everything.findIndex((row) => row.step === step.n);
     const together = everything.slice(first, first + unfolded.length);
     // A single row cannot show that something else happened in the middle of the step.
     if (folded === null || together.some((row) => row.step !== step.n)) return unfolded;
     if (isSimple) return [folded];
     const isOpen =
-      ask.folds?.[step.n] ??
-      (ask.only !== undefined || (step.n === newest && isWorthUnfolding(world, step)));
+      options.folds?.[step.n] ??
+      (options.only !== undefined || (step.n === newest && isWorthUnfolding(world, step)));
     return isOpen
       ? together.map((row, i) => (i === 0 ? { ...row, fold: 'open' } : row))
       : [{ ...folded, fold: 'closed' }];
@@ -145,7 +147,7 @@ function rowsOf(
 }
 
 /** A commit that was run step by step must not collapse at its last step. */
-function isWorthUnfolding(world: World, { op, parts }: Step): boolean {
+function isWorthUnfolding(world: World, { op, parts }: TxnStep): boolean {
   const request = operation(world, op)?.request;
   return (
     parts.some(({ type }) => type === 'met') ||
@@ -153,9 +155,9 @@ function isWorthUnfolding(world: World, { op, parts }: Step): boolean {
   );
 }
 
-const inOrder = (rows: readonly Row[]): Row[] => rows.toSorted((a, b) => a.n - b.n);
+const inOrder = (rows: readonly StepsRow[]): StepsRow[] => rows.toSorted((a, b) => a.n - b.n);
 
-function startRow(world: World, { name, client, n, mode, attempts }: Unit): Row[] {
+function startRow(world: World, { name, client, n, mode, attempts }: WorkUnit): StepsRow[] {
   const startTs = attempts[0]?.startTs ?? null;
   if (name === '' || startTs === null) return [];
   const label =

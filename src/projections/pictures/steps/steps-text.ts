@@ -4,10 +4,10 @@ import { paragraph, t } from '../../../language/translate.ts';
 import { series, shown, valueWord } from '../../state/format.ts';
 import { verdictWords } from '../../topics/attempts/verdict-words.ts';
 import type { KeyStack } from './key-stacks.ts';
-import type { Row } from './row.ts';
+import type { StepsRow } from './row.ts';
 import type { StepsTable } from './steps-table.ts';
 
-export function rowText({ type, txn, client, label, value, note, why }: Row): string {
+export function rowText({ type, txn, client, label, value, note, why }: StepsRow): string {
   const who = type === 'start' || type === 'incident' ? '' : `${txn || client}: `;
   const remarks = series([note ?? [], why ?? []].flat());
   return `${who}${label}${value === undefined ? '' : ` → ${value}`}${remarks && ` (${remarks})`}`;

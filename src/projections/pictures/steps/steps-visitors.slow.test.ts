@@ -3,9 +3,9 @@
 // LOOM_SEED.
 
 import { afterAll, expect, test } from 'vitest';
-import { linesOf, tableOf } from '../../../testing/harness/drivers/by-hand.ts';
-import { StepsVisit } from '../../../testing/harness/drivers/steps-visit.ts';
-import { objections } from '../../../testing/harness/oracles/steps-oracle.ts';
+import { stepLines, tableOf } from '../../../testing/harness/drivers/by-hand.ts';
+import { StepsUser } from '../../../testing/harness/drivers/steps-user.ts';
+import { tableProblems } from '../../../testing/harness/oracles/steps-oracle.ts';
 import { sampled } from '../../../testing/harness/whole-matrix.ts';
 import type { StepsTable } from './steps-table.ts';
 
@@ -22,15 +22,15 @@ afterAll(() => void (ASKED && process.stdout.write(`${JSON.stringify(counts)}\n`
 test.each([...SEEDS, ...PROVEN])(
   'visitor %i sees only true tables, and always has a next step',
   async (seed) => {
-    await expect((await StepsVisit.start(seed, counts)).play()).resolves.toBeUndefined();
+    await expect((await StepsUser.start(seed, counts)).play()).resolves.toBeUndefined();
   },
   120_000,
 );
 
 test('the oracle objects to wrong tables', async () => {
-  const visit = await StepsVisit.start(1);
+  const visit = await StepsUser.start(1);
   const steps = '1 read bob, 2 write ann 5, 2 commit, 1 read ann, 1 write ann +10, 1 commit';
-  for (const line of linesOf(steps, 'pessimistic')) await visit.run(line);
+  for (const line of stepLines(steps, 'pessimistic')) await visit.run(line);
   const table = tableOf(visit.lab);
   const [old, newer] = table.stacks[0]!.versions;
   const changed = (from: string | RegExp, to: string): StepsTable =>
@@ -53,7 +53,7 @@ test('the oracle objects to wrong tables', async () => {
     'wrong order': { ...table, verdict: { n: 0, type: 'serial', order: ['B', 'A'], aborted: [] } },
     'it could be judged': { ...table, verdict: { n: 0, type: 'unjudged', why: 'unknown' } },
   };
-  expect(objections(visit.truth, table)).toEqual([]);
+  expect(tableProblems(visit.truth, table)).toEqual([]);
   for (const [objection, each] of Object.entries(wrong))
-    expect(objections(visit.truth, each).join('\n')).toContain(objection);
+    expect(tableProblems(visit.truth, each).join('\n')).toContain(objection);
 });

@@ -1,7 +1,7 @@
 // Derives the lists and types of view names from the view registry, and resolves a name to its view and options.
 
 import { VIEWS } from './view-table.ts';
-import type { Alias, ViewRow } from './view-row.ts';
+import type { ViewAlias, ViewRow } from './view-row.ts';
 
 type Views = typeof VIEWS;
 type KeysWith<Table, Shape> = Table extends unknown
@@ -19,42 +19,42 @@ export type DemoView = KeysWith<Views | Field<'aliases'>, { namedIn: string }>;
 
 export const VIEW_NAMES = Object.keys(VIEWS) as readonly ViewName[];
 
-export const rowOf = (view: ViewName): ViewRow => VIEWS[view];
+export const viewRowOf = (view: ViewName): ViewRow => VIEWS[view];
 
 /** A view, together with the options that its name or alias implies. */
-export interface Named extends Alias {
+export interface ResolvedView extends ViewAlias {
   readonly view: ViewName;
 }
 
-const NAMED = Object.fromEntries(
+const RESOLVED = Object.fromEntries(
   VIEW_NAMES.flatMap((view) =>
-    Object.entries({ [view]: rowOf(view), ...rowOf(view).aliases }).map(([name, options]) => [
-      name,
-      { ...options, view },
-    ]),
+    Object.entries({ [view]: viewRowOf(view), ...viewRowOf(view).aliases }).map(
+      ([name, options]) => [name, { ...options, view }],
+    ),
   ),
-) as Readonly<Record<ViewName | DemoView, Named>>;
+) as Readonly<Record<ViewName | DemoView, ResolvedView>>;
 
 /** A lesson without a picture defaults to `regions`. */
-export const named = (name: ViewName | DemoView | null): Named => NAMED[name ?? 'regions'];
+export const resolveView = (name: ViewName | DemoView | null): ResolvedView =>
+  RESOLVED[name ?? 'regions'];
 
-export const DEMO_VIEWS: readonly DemoView[] = (Object.keys(NAMED) as DemoView[]).filter(
-  (name) => named(name).namedIn !== undefined,
+export const DEMO_VIEWS: readonly DemoView[] = (Object.keys(RESOLVED) as DemoView[]).filter(
+  (name) => resolveView(name).namedIn !== undefined,
 );
 
 export const PICTURES: readonly Picture[] = DEMO_VIEWS.filter(
-  (name): name is Picture => named(name).namedIn === 'lessons',
+  (name): name is Picture => resolveView(name).namedIn === 'lessons',
 );
 
 export const familyOf = (name: ViewName | DemoView | null): ViewRow['family'] =>
-  rowOf(named(name).view).family;
+  viewRowOf(resolveView(name).view).family;
 
 export const isFigure = (name: ViewName | DemoView | null): name is FigureName =>
-  name === named(name).view && familyOf(name) === 'figure';
+  name === resolveView(name).view && familyOf(name) === 'figure';
 
 /** Returns the figure for this name, which may be an alias. */
 export function figureOf(name: ViewName | DemoView | null): FigureName | null {
-  const { view } = named(name);
+  const { view } = resolveView(name);
   return isFigure(view) ? view : null;
 }
 
@@ -62,20 +62,21 @@ export const FIGURE_NAMES: readonly FigureName[] = VIEW_NAMES.filter(isFigure);
 
 /** Whether lessons and Present draw this view in place of the cluster, as they do a figure. */
 export const replacesCluster = (name: ViewName | DemoView | null): boolean =>
-  rowOf(named(name).view).namedIn === 'lessons';
+  viewRowOf(resolveView(name).view).namedIn === 'lessons';
 
 /** On a phone, the lesson text makes room for a tall picture. */
 export const isTall = (name: DemoView | null): boolean =>
-  named(name).hasSides === true ||
-  named(name).pins === 'given' ||
+  resolveView(name).hasSides === true ||
+  resolveView(name).pins === 'given' ||
   replacesCluster(name) ||
-  (named(name).topic ?? 'stores') !== 'stores';
+  (resolveView(name).topic ?? 'stores') !== 'stores';
 
 /** Whether a demo shows this name in Present, and not on the workbench. */
-export const isLarge = (name: DemoView): boolean => named(name).isLarge ?? replacesCluster(name);
+export const isLarge = (name: DemoView): boolean =>
+  resolveView(name).isLarge ?? replacesCluster(name);
 
 export const addressOfView = (view: ViewName | null): ViewAddress | undefined =>
-  view === null ? undefined : (rowOf(view).address as ViewAddress | undefined);
+  view === null ? undefined : (viewRowOf(view).address as ViewAddress | undefined);
 
 export const viewAt = (address: string | null = null): ViewName | null =>
   VIEW_NAMES.find((view) => addressOfView(view) === address) ?? null;

@@ -1,13 +1,13 @@
 // Defines the fields of an entry in the view registry.
 
 /** The text of a view's tab or menu entry. */
-export interface Entry {
+export interface ViewMenuEntry {
   readonly label: string;
   readonly title: string;
 }
 
 /** The options shared by a view's own name and its aliases. */
-interface Name {
+interface NameOptions {
   /**
    * A lesson names the view as `picture: NAME`, and a demo as `view('NAME')`. Demos and Present can use every name that
    * lessons can. Without this, only the page opens the view.
@@ -26,7 +26,7 @@ interface Name {
 export type TopicName = 'answers' | 'sizes' | 'locks' | 'zones' | 'stores' | 'load';
 
 /** The options with which an alias opens its view. */
-export interface Alias extends Name {
+export interface ViewAlias extends NameOptions {
   /** Whether a demo shows it in Present, and not on the workbench. */
   readonly isLarge?: boolean;
   /** The cards have no logs and no Raft numbers. */
@@ -45,7 +45,7 @@ export interface Alias extends Name {
   readonly pins?: 'given' | 'in-use';
 }
 
-export interface ViewRow extends Name {
+export interface ViewRow extends NameOptions {
   /** The views of a family share a frame. The cluster family's views are zoom levels of one tab. */
   readonly family?: 'cluster' | 'keys' | 'figure';
   /** The value of `?bench=`. If several views share one, it opens the first. */
@@ -53,11 +53,11 @@ export interface ViewRow extends Name {
   /** The place in the manual at which Help opens. */
   readonly manual: string;
   /** The palette and the tab show these words. A tab's icon comes from ui/components/icon.tsx. */
-  readonly entry?: () => Entry;
+  readonly entry?: () => ViewMenuEntry;
   /** Alt plus the digit opens the tab. Published shortcuts cannot change, so the digits do not follow the tab order. */
   readonly tab?: { readonly icon: string; readonly digit: number; readonly formerName?: string };
   /** The view exists only in a cluster that an outside program uses. */
   readonly needsProgram?: true;
   /** When a view replaces another, the old name becomes an alias. */
-  readonly aliases?: Readonly<Record<string, Alias>>;
+  readonly aliases?: Readonly<Record<string, ViewAlias>>;
 }

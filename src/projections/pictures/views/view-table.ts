@@ -3,7 +3,7 @@
 // (architecture.md#adding-a-view)
 
 import { t } from '../../../language/translate.ts';
-import type { Entry, ViewRow } from './view-row.ts';
+import type { ViewMenuEntry, ViewRow } from './view-row.ts';
 
 const OF_KEYS = {
   family: 'keys',
@@ -15,7 +15,7 @@ const OF_KEYS = {
 const WITH_TOPIC = { namedIn: 'lessons', isLarge: true, isWhole: true } as const;
 
 /** A figure's marks and text form stay with its facts in `figures/`, because the first screen loads this file. */
-const figure = <Name extends string>(name: Name, entry: () => Entry) =>
+const figure = <Name extends string>(name: Name, entry: () => ViewMenuEntry) =>
   ({
     family: 'figure',
     namedIn: 'lessons',

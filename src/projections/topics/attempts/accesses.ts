@@ -3,13 +3,13 @@
 import { isInRange, type Bytes } from '../../../base/bytes.ts';
 import type { Pair } from '../../state/txn-log.ts';
 import type { World } from '../../state/world.ts';
-import type { Attempt, Step } from './attempt.ts';
-import { commitTsOf, type Unit } from './units.ts';
+import type { TxnAttempt, TxnStep } from './attempt.ts';
+import { commitTsOf, type WorkUnit } from './units.ts';
 
-export interface Access {
+export interface KeyAccess {
   readonly type: 'read' | 'write';
-  readonly unit: Unit;
-  readonly step: Step;
+  readonly unit: WorkUnit;
+  readonly step: TxnStep;
   readonly key: Bytes;
   readonly value: Bytes | null;
   /** A write's commit timestamp, or the timestamp as of which a read saw the key. Null if it stayed in the buffer. */
@@ -17,7 +17,7 @@ export interface Access {
 }
 
 /** A scan also observes that the other keys in its range are absent, up to where its limit stopped it. */
-export function seenBy({ values, range, endN, failure }: Step, keys: readonly Bytes[]): Pair[] {
+export function seenBy({ values, range, endN, failure }: TxnStep, keys: readonly Bytes[]): Pair[] {
   if (values === null || endN === null || failure !== null) return [];
   if (range === undefined) return values.filter(([key]) => keys.includes(key));
   const found = new Map(values);
@@ -28,7 +28,7 @@ export function seenBy({ values, range, endN, failure }: Step, keys: readonly By
 }
 
 /** Returns the timestamp at which a step read a key: null for the transaction's own write, infinite for a standalone read. */
-export function readTsOf(attempt: Attempt, step: Step, key: Bytes): number | null {
+export function readTsOf(attempt: TxnAttempt, step: TxnStep, key: Bytes): number | null {
   const earlier = attempt.steps.filter(({ n, keys }) => n < step.n && keys.includes(key));
   if (earlier.some(({ isBuffered }) => isBuffered)) return null;
   // A key that is already locked is not requested again. A scan locks only the keys in its snapshot.
@@ -40,15 +40,15 @@ export function readTsOf(attempt: Attempt, step: Step, key: Bytes): number | nul
 }
 
 /** A key that a transaction has inserted and deleted again gets no version. */
-export const cancelsOut = ({ steps, writes }: Attempt, key: Bytes): boolean =>
+export const cancelsOut = ({ steps, writes }: TxnAttempt, key: Bytes): boolean =>
   writes.some(([each, value]) => each === key && value === null) &&
   steps.find(({ isBuffered, keys }) => isBuffered && keys.includes(key))?.does === 'insert';
 
 /** A write that never took effect is left out. */
-export function accessesOf(world: World, unit: Unit, keys: readonly Bytes[]): Access[] {
+export function accessesOf(world: World, unit: WorkUnit, keys: readonly Bytes[]): KeyAccess[] {
   return unit.attempts.flatMap((attempt) => {
     const commitTs = commitTsOf(world, attempt);
-    return attempt.steps.flatMap((step): Access[] => {
+    return attempt.steps.flatMap((step): KeyAccess[] => {
       const [written] = step.keys;
       if (!step.isBuffered || written === undefined)
         return seenBy(step, keys).map(([key, value]) => ({
@@ -67,7 +67,7 @@ export function accessesOf(world: World, unit: Unit, keys: readonly Bytes[]): Ac
 }
 
 /** Returns the value that the unit last read or wrote for a key, or undefined if it has done neither. */
-export const lastSeen = ({ attempts }: Unit, key: Bytes): Bytes | null | undefined =>
+export const lastSeen = ({ attempts }: WorkUnit, key: Bytes): Bytes | null | undefined =>
   attempts
     .flatMap(({ steps }) => steps)
     .flatMap((step) =>

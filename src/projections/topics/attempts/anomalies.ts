@@ -3,7 +3,7 @@
 // Level Definitions)
 
 import type { Bytes } from '../../../base/bytes.ts';
-import type { Access } from './accesses.ts';
+import type { KeyAccess } from './accesses.ts';
 
 export interface Anomaly {
   readonly kind:
@@ -29,9 +29,9 @@ export interface Anomaly {
 }
 
 /** A dependency: the first access's unit must precede the second's. */
-type Edge = readonly [Access, Access];
+type Edge = readonly [KeyAccess, KeyAccess];
 
-function anomaly(kind: Anomaly['kind'], edges: readonly (readonly Access[])[]): Anomaly {
+function anomaly(kind: Anomaly['kind'], edges: readonly (readonly KeyAccess[])[]): Anomaly {
   const all = edges.flat();
   return {
     kind,
@@ -42,7 +42,7 @@ function anomaly(kind: Anomaly['kind'], edges: readonly (readonly Access[])[]): 
   };
 }
 
-export function anomalyOf(accesses: readonly Access[]): Anomaly {
+export function anomalyOf(accesses: readonly KeyAccess[]): Anomaly {
   // Only a transaction's last write of a key becomes a version.
   const writes = accesses
     .filter(({ type, ts }) => type === 'write' && ts !== null)
@@ -72,17 +72,17 @@ export function anomalyOf(accesses: readonly Access[]): Anomaly {
       .filter(({ value }) => first.type === 'write' || value !== first.value)
       .map((write): Edge => [first, write]),
   );
-  const circles = shortestCircles([...overtaken, ...sources]).map((edges) =>
+  const cycles = shortestCycles([...overtaken, ...sources]).map((edges) =>
     anomaly(kindOf(edges, accesses), edges),
   );
-  const named = RANKING.flatMap((kind) => circles.filter((circle) => circle.kind === kind))[0];
+  const named = RANKING.flatMap((kind) => cycles.filter((cycle) => cycle.kind === kind))[0];
   const left = writes.findLast(
     (write) => !isCommitted(write) && write === writes.findLast(({ key }) => key === write.key),
   );
   return named ?? (left ? anomaly('not-undone', [[left]]) : anomaly('circle', []));
 }
 
-const isCommitted = ({ unit }: Access): boolean => unit.fate === 'committed';
+const isCommitted = ({ unit }: KeyAccess): boolean => unit.status === 'committed';
 
 const RANKING: readonly Anomaly['kind'][] = [
   'lost-update',
@@ -97,9 +97,9 @@ const RANKING: readonly Anomaly['kind'][] = [
 ];
 
 /** Each cycle is listed once for every edge at which it can start. */
-function shortestCircles(edges: readonly Edge[]): Edge[][] {
+function shortestCycles(edges: readonly Edge[]): Edge[][] {
   // Only cycles of length two have names, so longer ones need just one edge per pair of units.
-  const few = edges.filter(
+  const distinct = edges.filter(
     (edge) =>
       edge === edges.find(([from, to]) => from.unit === edge[0].unit && to.unit === edge[1].unit),
   );
@@ -113,21 +113,24 @@ function shortestCircles(edges: readonly Edge[]): Edge[][] {
         .map((edge) => [...path, edge]),
     );
   const isClosed = (path: readonly Edge[]): boolean => path[0]?.[0].unit === path.at(-1)?.[1].unit;
-  let circles = longer(
+  let cycles = longer(
     edges.map((edge) => [edge]),
     edges,
   ).filter(isClosed);
-  for (let paths = few.map((edge) => [edge]); circles.length === 0 && paths.length > 0;) {
-    paths = longer(paths, few);
-    circles = paths.filter(isClosed);
+  for (let paths = distinct.map((edge) => [edge]); cycles.length === 0 && paths.length > 0;) {
+    paths = longer(paths, distinct);
+    cycles = paths.filter(isClosed);
   }
-  return circles;
+  return cycles;
 }
 
 /** A scan missed a key that the other unit inserted. */
 const isMissed = ([read]: Edge): boolean => read.step.does === 'scan' && read.value === null;
 
-function kindOf([out, back, third]: readonly Edge[], accesses: readonly Access[]): Anomaly['kind'] {
+function kindOf(
+  [out, back, third]: readonly Edge[],
+  accesses: readonly KeyAccess[],
+): Anomaly['kind'] {
   if (out === undefined || back === undefined || third || out[0].type !== 'read') return 'circle';
   const [read, change] = out;
   const [theirs, own] = back;

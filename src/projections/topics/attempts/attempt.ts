@@ -10,9 +10,9 @@ import type { WaitForEntry } from '../../../tikv/txn/error.ts';
 import type { LoggedEvent, Pair } from '../../state/txn-log.ts';
 import type { StageKind } from '../transactions/stages.ts';
 
-export type Of<Type extends LoggedEvent['type']> = Extract<LoggedEvent, { type: Type }>;
+export type LoggedOf<Type extends LoggedEvent['type']> = Extract<LoggedEvent, { type: Type }>;
 
-export interface Stage {
+export interface AttemptStage {
   /**
    * `meet` is a read that ran into a lock, and `ask` is its status check on that lock's primary. `request` is the part of
    * a lock request before its `wait`. There is no `finish` stage, because no client waits for it.
@@ -27,7 +27,7 @@ export interface Stage {
   readonly lockTs: number | null;
   readonly commitTs?: number;
   /** The primary's response to an `ask`. */
-  answer: Of<'client/lock-settled'>['status'] | null;
+  answer: LoggedOf<'client/lock-settled'>['status'] | null;
   /** `late` is a commit that needs a later timestamp, and `silence` is a request that has had no answer. */
   trouble: 'refused' | 'deadlock' | 'late' | 'silence' | null;
 }
@@ -38,13 +38,13 @@ export type StepPart = Readonly<
     | { type: 'locked' | 'prewritten' | 'unlocked' }
     | { type: 'committed'; commitTs: number }
     | { type: 'met'; primary?: Bytes }
-    | { type: 'asked'; status: Of<'client/lock-settled'>['status']; commitTs: number | null }
+    | { type: 'asked'; status: LoggedOf<'client/lock-settled'>['status']; commitTs: number | null }
     | { type: 'deadlock'; circle: readonly WaitForEntry[] }
   )
 >;
 
 /** One statement, or all the requests from one button press. */
-export interface Step {
+export interface TxnStep {
   readonly does: StepKind;
   readonly n: number;
   readonly at: Micros;
@@ -66,7 +66,7 @@ export interface Step {
   /** Set if the step reads at this timestamp instead of its transaction's start timestamp. */
   readTs?: number;
   /** The keys that the step asked to lock, and the timestamp at which it reads their values. */
-  forUpdate?: Pick<Of<'client/txn-locking'>, 'keys' | 'forUpdateTs'>;
+  forUpdate?: Pick<LoggedOf<'client/txn-locking'>, 'keys' | 'forUpdateTs'>;
   /** The step gets its keys' values from its transaction's locks. */
   isLocking?: true;
   readonly parts: StepPart[];
@@ -76,7 +76,7 @@ export interface Step {
 }
 
 /** One transaction, or one read outside a transaction. A transfer that restarts is a new attempt. */
-export interface Attempt {
+export interface TxnAttempt {
   readonly client: NodeId;
   name: string;
   startTs: number | null;
@@ -91,17 +91,17 @@ export interface Attempt {
   to: Micros | null;
   readonly n: number;
   endN: number | null;
-  end: Of<'client/txn-ended'>['status'] | 'read' | 'died' | null;
-  readonly stages: Stage[];
-  readonly steps: Step[];
+  end: LoggedOf<'client/txn-ended'>['status'] | 'read' | 'died' | null;
+  readonly stages: AttemptStage[];
+  readonly steps: TxnStep[];
   writes: readonly Pair[];
   /** The keys for which the client has sent a commit or rollback. */
   finishing: readonly Bytes[];
 }
 
 export const newAttempt = (
-  known: Pick<Attempt, 'client' | 'from' | 'n'> & Partial<Attempt>,
-): Attempt => ({
+  known: Pick<TxnAttempt, 'client' | 'from' | 'n'> & Partial<TxnAttempt>,
+): TxnAttempt => ({
   name: '',
   startTs: null,
   commitTs: null,

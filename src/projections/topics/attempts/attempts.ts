@@ -4,9 +4,9 @@ import type { Bytes } from '../../../base/bytes.ts';
 import type { ClientEvent } from '../../../tikv/client/event.ts';
 import type { MoveRequest } from '../../../tikv/client/request.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
-import type { Incident, Logged, Pair } from '../../state/txn-log.ts';
+import type { Incident, TxnLogEntry, Pair } from '../../state/txn-log.ts';
 import type { World } from '../../state/world.ts';
-import { newAttempt, type Attempt, type Of } from './attempt.ts';
+import { newAttempt, type TxnAttempt, type LoggedOf } from './attempt.ts';
 import { creditRemover, eraseKeys, followKey, type KeyHistory } from './key-histories.ts';
 import { closeStage, followStage, followWait, openStage, startStage } from './stages.ts';
 import {
@@ -17,15 +17,15 @@ import {
   implyStep,
   startStep,
   valuesIn,
-  type Asked,
-  type Moment,
+  type QueuedOp,
+  type LogPosition,
 } from './steps.ts';
 
-export interface Account {
+export interface TxnHistory {
   /** In start order. An attempt that began before the start of the log is missing. */
-  readonly attempts: Attempt[];
+  readonly attempts: TxnAttempt[];
   readonly keys: Map<Bytes, KeyHistory>;
-  readonly incidents: Logged<Incident>[];
+  readonly incidents: TxnLogEntry<Incident>[];
   /** The newest record in which keys lost all their versions. */
   erasedN?: number;
 }
@@ -33,35 +33,35 @@ export interface Account {
 interface Session {
   readonly client: NodeId;
   /** A client runs its operations in sequence, so the first of these is in progress. */
-  queue: Asked[];
+  queue: QueuedOp[];
   /** A read outside a transaction blocks nothing, so each runs in its own session, keyed by operation. */
   readonly aside: Map<number, Session>;
   /** The mark of the operation that is about to start. */
-  marked: Of<'marked'> | null;
-  press: Asked['press'];
+  marked: LoggedOf<'marked'> | null;
+  press: QueuedOp['press'];
   /** The client's latest attempt, which may have ended. */
-  last: Attempt | null;
+  last: TxnAttempt | null;
   hasDied: boolean;
-  readonly attempts: Attempt[];
+  readonly attempts: TxnAttempt[];
 }
 
 /** Few records add to the log, so the cached result serves most frames. */
-const known = new WeakMap<
+const cache = new WeakMap<
   World,
-  { readonly newest: Logged | undefined; readonly account: Account }
+  { readonly newest: TxnLogEntry | undefined; readonly account: TxnHistory }
 >();
 
 /** Callers share the result, and must not change it. */
-export function accountOf(world: World): Account {
+export function txnHistoryOf(world: World): TxnHistory {
   const { log } = world.transactions;
   const newest = log.at(-1);
-  const kept = known.get(world);
-  if (kept !== undefined && kept.newest === newest) return kept.account;
-  const account: Account = { attempts: [], keys: new Map(), incidents: [] };
+  const cached = cache.get(world);
+  if (cached !== undefined && cached.newest === newest) return cached.account;
+  const txnHistory: TxnHistory = { attempts: [], keys: new Map(), incidents: [] };
   const sessions = new Map<NodeId, Session>();
   for (const entry of log) {
     const { node: client } = entry;
-    const { attempts } = account;
+    const { attempts } = txnHistory;
     const session = sessions.get(client) ?? {
       client,
       queue: [],
@@ -73,14 +73,14 @@ export function accountOf(world: World): Account {
       attempts,
     };
     sessions.set(client, session);
-    take(account, session, entry);
+    take(txnHistory, session, entry);
   }
-  known.set(world, { newest, account });
-  return account;
+  cache.set(world, { newest, account: txnHistory });
+  return txnHistory;
 }
 
-function take(account: Account, session: Session, entry: Logged): void {
-  const { attempts, keys, incidents } = account;
+function take(txnHistory: TxnHistory, session: Session, entry: TxnLogEntry): void {
+  const { attempts, keys, incidents } = txnHistory;
   const { event } = entry;
   switch (event.type) {
     case 'key/locked':
@@ -101,7 +101,7 @@ function take(account: Account, session: Session, entry: Logged): void {
     case 'resolved':
       return creditRemover(attempts, entry.at, event);
     case 'erased':
-      account.erasedN = entry.n;
+      txnHistory.erasedN = entry.n;
       return eraseKeys(keys, entry.n, event);
     case 'client/txn-committing':
     case 'client/txn-cleaning': {
@@ -132,18 +132,18 @@ function take(account: Account, session: Session, entry: Logged): void {
   }
 }
 
-const running = ({ last }: Session): Attempt | null => (last?.end === null ? last : null);
+const running = ({ last }: Session): TxnAttempt | null => (last?.end === null ? last : null);
 
-function finish(attempt: Attempt, { n, at }: Moment, end: Attempt['end']): void {
+function finish(attempt: TxnAttempt, { n, at }: LogPosition, end: TxnAttempt['end']): void {
   closeStage(attempt, at);
   Object.assign(attempt, { to: at, endN: n, end });
 }
 
 /** Starts the first operation in the queue. */
-function giveTurn(session: Session, moment: Moment): void {
-  const isAlone = ({ request }: Asked): boolean =>
+function startNext(session: Session, moment: LogPosition): void {
+  const isStandalone = ({ request }: QueuedOp): boolean =>
     request.type === 'read' && (request.at !== null || running(session) === null);
-  for (let [first] = session.queue; first && isAlone(first); [first] = session.queue) {
+  for (let [first] = session.queue; first && isStandalone(first); [first] = session.queue) {
     const own: Session = {
       ...session,
       queue: session.queue.splice(0, 1),
@@ -158,10 +158,10 @@ function giveTurn(session: Session, moment: Moment): void {
   start(session, moment);
 }
 
-function start(session: Session, moment: Moment): void {
-  const [asked] = session.queue;
-  if (asked === undefined) return;
-  const { request, mark } = asked;
+function start(session: Session, moment: LogPosition): void {
+  const [queued] = session.queue;
+  if (queued === undefined) return;
+  const { request, mark } = queued;
   const begins = request.type === 'begin' || request.type === 'move';
   let attempt = running(session);
   // The client refuses these two cases.
@@ -179,11 +179,11 @@ function start(session: Session, moment: Moment): void {
     Object.assign(session, { last: attempt, hasDied: false });
   }
   startStage(attempt, moment.at, request);
-  startStep(attempt, moment, asked);
+  startStep(attempt, moment, queued);
   for (const next of session.queue.slice(1)) describeStep(attempt, next);
 }
 
-function follow(session: Session, moment: Moment, event: ClientEvent): void {
+function follow(session: Session, moment: LogPosition, event: ClientEvent): void {
   const aside = 'op' in event ? session.aside.get(event.op) : undefined;
   if (aside !== undefined) return follow(aside, moment, event);
   const attempt = running(session);
@@ -192,15 +192,15 @@ function follow(session: Session, moment: Moment, event: ClientEvent): void {
     const { marked, queue } = session;
     const mark = marked?.op === event.op ? marked.step : undefined;
     if (!mark?.follows) session.press = event.op;
-    const asked = { ...event, n: moment.n, mark, press: session.press };
-    if (queue.push(asked) === 1) giveTurn(session, moment);
-    else if (attempt !== null) describeStep(attempt, asked);
+    const queued = { ...event, n: moment.n, mark, press: session.press };
+    if (queue.push(queued) === 1) startNext(session, moment);
+    else if (attempt !== null) describeStep(attempt, queued);
   } else if (event.type === 'client/op-ended') {
     session.queue = session.queue.filter(({ op }) => op !== event.op);
     if (first?.op !== event.op) return;
     if (session.last !== null) answerStep(session.last, moment.n, event);
     if (attempt !== null) answer(attempt, moment, event);
-    giveTurn(session, moment);
+    startNext(session, moment);
   } else if ('op' in event && event.op === first?.op) {
     const { request } = first;
     if (attempt === null) {
@@ -212,14 +212,14 @@ function follow(session: Session, moment: Moment, event: ClientEvent): void {
       implyStep(attempt, moment, event);
     }
     followStage(attempt, moment.at, event);
-    goOn(attempt, moment, event);
+    advance(attempt, moment, event);
   }
 }
 
 function answer(
-  attempt: Attempt,
-  moment: Moment,
-  { request, outcome }: Of<'client/op-ended'>,
+  attempt: TxnAttempt,
+  moment: LogPosition,
+  { request, outcome }: LoggedOf<'client/op-ended'>,
 ): void {
   const stage = openStage(attempt);
   if (stage !== undefined && outcome.status === 'ok')
@@ -231,7 +231,7 @@ function answer(
     finish(attempt, moment, outcome.status === 'ok' ? 'read' : 'failed');
 }
 
-function goOn(attempt: Attempt, moment: Moment, event: ClientEvent): void {
+function advance(attempt: TxnAttempt, moment: LogPosition, event: ClientEvent): void {
   followStep(attempt, moment, event);
   if (event.type === 'client/txn-begun') {
     const { name, startTs, mode } = event;
@@ -248,9 +248,9 @@ function goOn(attempt: Attempt, moment: Moment, event: ClientEvent): void {
 
 /** A transfer does not report its reads, but each balance that it writes is the one it read, changed by the amount. */
 function readForMove(
-  attempt: Attempt,
+  attempt: TxnAttempt,
   { from, amount }: MoveRequest,
-  { key, value }: Of<'client/txn-buffered'>,
+  { key, value }: LoggedOf<'client/txn-buffered'>,
 ): void {
   const read: Pair = [key, `${Number(value) + (key === from ? amount : -amount)}`];
   const stage = openStage(attempt);
@@ -262,8 +262,8 @@ function readForMove(
 /** A program never reports that a read-only transaction has ended, so an attempt counts as open only after its first lock. */
 function followProgram(
   { client, attempts }: Session,
-  moment: Moment,
-  logged: Of<'program' | 'program-read'>,
+  moment: LogPosition,
+  logged: LoggedOf<'program' | 'program-read'>,
 ): void {
   const { n, at } = moment;
   const event = logged.type === 'program' ? logged.event : logged;
@@ -281,5 +281,5 @@ function followProgram(
     return addStep(attempt, moment, { does: 'read', op: -1, keys, values, endN: n });
   }
   implyStep(attempt, moment, event);
-  goOn(attempt, moment, event);
+  advance(attempt, moment, event);
 }

@@ -3,12 +3,12 @@
 import { isInRange, type Bytes } from '../../../base/bytes.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { isVersion, valueOf } from '../../state/mvcc.ts';
-import type { KeyEvent, Logged } from '../../state/txn-log.ts';
+import type { KeyEvent, TxnLogEntry } from '../../state/txn-log.ts';
 import type { World } from '../../state/world.ts';
-import { versionsOfKey } from '../transactions/key-home.ts';
-import type { Attempt, Of, Step, StepPart } from './attempt.ts';
+import { versionsOfKey } from '../transactions/key-lookup.ts';
+import type { TxnAttempt, LoggedOf, TxnStep, StepPart } from './attempt.ts';
 
-export interface Version {
+export interface HistoryVersion {
   /** The record number, or −1 if the version predates the log. */
   readonly n: number;
   readonly startTs: number;
@@ -16,7 +16,7 @@ export interface Version {
   readonly value: Bytes | null;
 }
 
-export interface Lock {
+export interface HistoryLock {
   readonly n: number;
   endN: number | null;
   readonly startTs: number;
@@ -28,14 +28,14 @@ export interface Lock {
 }
 
 export interface KeyHistory {
-  readonly versions: Version[];
-  readonly locks: Lock[];
+  readonly versions: HistoryVersion[];
+  readonly locks: HistoryLock[];
 }
 
 export function followKey(
   { versions, locks }: KeyHistory,
-  attempts: readonly Attempt[],
-  { n, at, event }: Logged<KeyEvent>,
+  attempts: readonly TxnAttempt[],
+  { n, at, event }: TxnLogEntry<KeyEvent>,
 ): void {
   const { key, startTs } = event;
   const held = locks.findLast((lock) => lock.startTs === startTs && lock.endN === null);
@@ -66,9 +66,9 @@ export function followKey(
 }
 
 function endLock(
-  lock: Lock | undefined,
-  owner: Attempt | undefined,
-  attempts: readonly Attempt[],
+  lock: HistoryLock | undefined,
+  owner: TxnAttempt | undefined,
+  attempts: readonly TxnAttempt[],
   part: StepPart,
 ): void {
   if (lock) lock.endN = part.n;
@@ -96,8 +96,8 @@ function endLock(
  * Returns the latest step that is checking this transaction's status or has learned its outcome. There is none when
  * garbage collection resolves the locks.
  */
-function resolverOf(attempts: readonly Attempt[], holder: number): Step | undefined {
-  const meetings = attempts.flatMap(({ steps }) =>
+function resolverOf(attempts: readonly TxnAttempt[], holder: number): TxnStep | undefined {
+  const encounters = attempts.flatMap(({ steps }) =>
     steps.flatMap((step) =>
       step.parts.flatMap((part) =>
         part.lockTs === holder &&
@@ -109,14 +109,14 @@ function resolverOf(attempts: readonly Attempt[], holder: number): Step | undefi
       ),
     ),
   );
-  return meetings.toSorted((a, b) => a.n - b.n).at(-1)?.step;
+  return encounters.toSorted((a, b) => a.n - b.n).at(-1)?.step;
 }
 
 /** Corrects `endLock`'s guess, because several clients may have tried to remove the same lock. */
 export function creditRemover(
-  attempts: readonly Attempt[],
+  attempts: readonly TxnAttempt[],
   at: Micros,
-  { keys, startTs, by }: Of<'resolved'>,
+  { keys, startTs, by }: LoggedOf<'resolved'>,
 ): void {
   const theirs = attempts.filter(({ client }) => client === (by ?? client));
   const resolver = resolverOf(theirs, startTs);
@@ -140,7 +140,7 @@ export function creditRemover(
 export function eraseKeys(
   histories: ReadonlyMap<Bytes, KeyHistory>,
   n: number,
-  range: Of<'erased'>,
+  range: LoggedOf<'erased'>,
 ): void {
   for (const [key, { versions, locks }] of histories) {
     if (!isInRange(key, range)) continue;
@@ -150,7 +150,7 @@ export function eraseKeys(
 }
 
 /** Extends the logged history with the older versions and lock that the key's leader has. */
-export function wholeHistory(world: World, key: Bytes, logged: KeyHistory | undefined): KeyHistory {
+export function fullHistory(world: World, key: Bytes, logged: KeyHistory | undefined): KeyHistory {
   const { versions = [], locks = [] } = logged ?? {};
   const rows = versionsOfKey(world, key);
   if (rows === null) return { versions, locks };
@@ -168,7 +168,7 @@ export function wholeHistory(world: World, key: Bytes, logged: KeyHistory | unde
     .filter(({ commitTs }) => commitTs < (versions[0]?.commitTs ?? Infinity))
     .toSorted((a, b) => a.commitTs - b.commitTs);
   const { lock } = rows;
-  const oldLock: Lock[] =
+  const oldLock: HistoryLock[] =
     lock === null || logged !== undefined
       ? []
       : [

@@ -4,17 +4,21 @@ import type { ClientEvent } from '../../../tikv/client/event.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { WaitEvent } from '../../state/txn-log.ts';
-import type { Attempt, Stage } from './attempt.ts';
+import type { TxnAttempt, AttemptStage } from './attempt.ts';
 
-export const openStage = (attempt: Attempt): Stage | undefined =>
+export const openStage = (attempt: TxnAttempt): AttemptStage | undefined =>
   attempt.stages.findLast(({ to }) => to === null);
 
-export function closeStage(attempt: Attempt, at: Micros): void {
+export function closeStage(attempt: TxnAttempt, at: Micros): void {
   const stage = openStage(attempt);
   if (stage !== undefined) stage.to = at;
 }
 
-function open(attempt: Attempt, at: Micros, next: Pick<Stage, 'does'> & Partial<Stage>): void {
+function open(
+  attempt: TxnAttempt,
+  at: Micros,
+  next: Pick<AttemptStage, 'does'> & Partial<AttemptStage>,
+): void {
   closeStage(attempt, at);
   const last = attempt.stages.at(-1);
   // Fetching the start timestamp is too brief for a bar of its own, and so is a stage that took no time.
@@ -27,7 +31,7 @@ function open(attempt: Attempt, at: Micros, next: Pick<Stage, 'does'> & Partial<
 }
 
 /** Opens a stage when a request starts running. */
-export function startStage(attempt: Attempt, at: Micros, request: ClientRequest): void {
+export function startStage(attempt: TxnAttempt, at: Micros, request: ClientRequest): void {
   const { pessimistic } = attempt.mode;
   if (request.type === 'begin') open(attempt, at, { does: 'begin' });
   else if (request.type === 'move')
@@ -40,7 +44,7 @@ export function startStage(attempt: Attempt, at: Micros, request: ClientRequest)
   else if (request.type === 'rollback') open(attempt, at, { does: 'rollback' });
 }
 
-export function followStage(attempt: Attempt, at: Micros, event: ClientEvent): void {
+export function followStage(attempt: TxnAttempt, at: Micros, event: ClientEvent): void {
   const stage = openStage(attempt);
   if (event.type === 'client/txn-locking' && stage === undefined)
     open(attempt, at, { does: 'lock', keys: event.keys });
@@ -67,7 +71,7 @@ export function followStage(attempt: Attempt, at: Micros, event: ClientEvent): v
   }
 }
 
-export function followWait(attempt: Attempt, at: Micros, event: WaitEvent): void {
+export function followWait(attempt: TxnAttempt, at: Micros, event: WaitEvent): void {
   const stage = openStage(attempt);
   if (stage === undefined) return;
   if (event.type === 'txn/lock-wait-started') {

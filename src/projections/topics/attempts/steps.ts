@@ -3,16 +3,16 @@
 import type { StepKind, StepMark } from '../../../sim/mark.ts';
 import type { ClientEvent } from '../../../tikv/client/event.ts';
 import type { ClientRequest, ClientResult } from '../../../tikv/client/request.ts';
-import type { Logged, Pair, WaitEvent } from '../../state/txn-log.ts';
+import type { TxnLogEntry, Pair, WaitEvent } from '../../state/txn-log.ts';
 import type { World } from '../../state/world.ts';
 import type { PlainConflict } from '../transactions/conflict-kind.ts';
 import { txnOf } from '../transactions/transaction.ts';
 import { keysNamed } from '../transactions/stages.ts';
-import type { Attempt, Of, Step, StepPart } from './attempt.ts';
+import type { TxnAttempt, LoggedOf, TxnStep, StepPart } from './attempt.ts';
 
-export type Moment = Pick<Logged, 'n' | 'at'>;
+export type LogPosition = Pick<TxnLogEntry, 'n' | 'at'>;
 
-export interface Asked extends Pick<Of<'client/op-started'>, 'op' | 'request'> {
+export interface QueuedOp extends Pick<LoggedOf<'client/op-started'>, 'op' | 'request'> {
   readonly n: number;
   /** The first operation of the step. After an Undo, the client may refuse that one and still run the others. */
   readonly press: number;
@@ -32,21 +32,21 @@ const KINDS: Partial<Record<ClientRequest['type'], StepKind>> = {
   rollback: 'rollback',
 };
 
-export const isReading = ({ does }: Step): boolean =>
+export const isReading = ({ does }: TxnStep): boolean =>
   does === 'read' || does === 'lock' || does === 'scan';
 
 export function addStep(
-  attempt: Attempt,
-  { n, at }: Moment,
-  known: Pick<Step, 'does' | 'op'> & Partial<Step>,
+  attempt: TxnAttempt,
+  { n, at }: LogPosition,
+  known: Pick<TxnStep, 'does' | 'op'> & Partial<TxnStep>,
 ): void {
   const blank = { keys: [], isBuffered: false, values: null, parts: [], endN: null, failure: null };
   attempt.steps.push({ ...blank, n, at, ops: [known.op], ...known });
 }
 
 /** Starts or continues a step when a request starts running. */
-export function startStep(attempt: Attempt, moment: Moment, asked: Asked): void {
-  const { op, request, mark, press } = asked;
+export function startStep(attempt: TxnAttempt, moment: LogPosition, queued: QueuedOp): void {
+  const { op, request, mark, press } = queued;
   const ofMove = attempt.mode.pessimistic ? 'lock' : 'read';
   const does = mark?.does ?? (request.type === 'move' ? ofMove : KINDS[request.type]);
   if (does === undefined) return;
@@ -57,11 +57,14 @@ export function startStep(attempt: Attempt, moment: Moment, asked: Asked): void 
     last.endN = null;
     if (last.failure === null && last.values === null) last.op = op;
   } else addStep(attempt, moment, { does, op, press });
-  describeStep(attempt, asked);
+  describeStep(attempt, queued);
 }
 
 /** Adds a request's details to its step if the step has begun, even while the request is still queued. */
-export function describeStep({ steps, mode }: Attempt, { request, mark, press }: Asked): void {
+export function describeStep(
+  { steps, mode }: TxnAttempt,
+  { request, mark, press }: QueuedOp,
+): void {
   const step = steps.at(-1);
   if (step?.press !== press) return;
   if (step.keys.length === 0) step.keys = [...new Set(keysNamed(request))];
@@ -83,7 +86,11 @@ export function valuesIn(request: ClientRequest, result: ClientResult): readonly
   return [...new Set(keysNamed(request))].toSorted().map((key) => [key, found.get(key) ?? null]);
 }
 
-export function answerStep({ steps }: Attempt, n: number, event: Of<'client/op-ended'>): void {
+export function answerStep(
+  { steps }: TxnAttempt,
+  n: number,
+  event: LoggedOf<'client/op-ended'>,
+): void {
   const { op, request, outcome } = event;
   const step = steps.at(-1);
   if (!step?.ops.includes(op)) return;
@@ -93,7 +100,7 @@ export function answerStep({ steps }: Attempt, n: number, event: Of<'client/op-e
 }
 
 /** A transfer or an external program issues no statements, so its steps are inferred from its client's events. */
-export function implyStep(attempt: Attempt, moment: Moment, event: ClientEvent): void {
+export function implyStep(attempt: TxnAttempt, moment: LogPosition, event: ClientEvent): void {
   const last = attempt.steps.at(-1);
   const next: typeof addStep = (...args) => {
     if (last !== undefined) last.endN ??= moment.n;
@@ -113,8 +120,8 @@ export function implyStep(attempt: Attempt, moment: Moment, event: ClientEvent):
 }
 
 export function followStep(
-  { steps }: Attempt,
-  { n, at }: Moment,
+  { steps }: TxnAttempt,
+  { n, at }: LogPosition,
   event: ClientEvent | WaitEvent,
 ): void {
   const step = steps.at(-1);
@@ -124,12 +131,12 @@ export function followStep(
   else if (event.type === 'client/read-ts-chosen') step.readTs = event.readTs;
   else if (event.type === 'client/txn-locking') step.forUpdate = event;
   else if ('lockTs' in event && step.endN === null)
-    meet(step, { n, at, key: event.key, lockTs: Number(event.lockTs) }, event);
+    noteLock(step, { n, at, key: event.key, lockTs: Number(event.lockTs) }, event);
 }
 
 /** A waiting step encounters the same lock repeatedly. Only the first encounter and each new response become parts. */
-function meet(
-  { parts }: Step,
+function noteLock(
+  { parts }: TxnStep,
   lock: Pick<StepPart, 'n' | 'at' | 'key' | 'lockTs'>,
   event: ClientEvent | WaitEvent,
 ): void {
@@ -152,7 +159,7 @@ function meet(
 /** Returns the write conflict that failed an attempt. A transfer that restarts reports none, so the store's rejection is used. */
 export function conflictOf(
   world: World,
-  { steps, startTs, end }: Readonly<Attempt>,
+  { steps, startTs, end }: Readonly<TxnAttempt>,
 ): PlainConflict | null {
   const why = steps.at(-1)?.failure?.why;
   if (why !== undefined)

@@ -5,37 +5,37 @@ import type { Mode } from '../../../sim/mark.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
 import { keysEnded, txnOf } from '../transactions/transaction.ts';
-import { hasSetupName, type Attempt } from './attempt.ts';
-import { accountOf } from './attempts.ts';
+import { hasSetupName, type TxnAttempt } from './attempt.ts';
+import { txnHistoryOf } from './attempts.ts';
 
-export interface Unit {
+export interface WorkUnit {
   /** Empty for a read outside a transaction. */
   readonly name: string;
   readonly client: NodeId;
   readonly mode: Mode;
   readonly isSetup: boolean;
-  readonly attempts: Attempt[];
+  readonly attempts: TxnAttempt[];
   readonly n: number;
   /** Infinite while the unit is open. */
   endN: number;
-  fate: 'open' | 'committed' | 'aborted' | 'unknown';
+  status: 'open' | 'committed' | 'aborted' | 'unknown';
 }
 
-function modeOf({ mark, mode }: Attempt): Mode {
+function modeOf({ mark, mode }: TxnAttempt): Mode {
   if (mark !== null) return mark.mode;
   if (mode.readCommitted) return 'read-committed';
   return mode.pessimistic ? 'pessimistic' : 'optimistic';
 }
 
 /** The stores decide the outcome, so a transaction may have committed without its client knowing. */
-export function commitTsOf(world: World, { commitTs, startTs }: Attempt): number | null {
+export function commitTsOf(world: World, { commitTs, startTs }: TxnAttempt): number | null {
   const txn = commitTs === null && startTs !== null ? txnOf(world, startTs) : null;
   if (txn === null || txn.committedAt === null) return commitTs;
   // An async commit uses the largest min_commit_ts among its locks.
   return txn.commitTs ?? Math.max(...txn.keys.map(({ minCommitTs = 0 }) => Number(minCommitTs)));
 }
 
-function fateOf(world: World, attempt: Attempt): Unit['fate'] {
+function outcomeOf(world: World, attempt: TxnAttempt): WorkUnit['status'] {
   const { end, startTs } = attempt;
   if (end === null) return 'open';
   if (end === 'read' || commitTsOf(world, attempt) !== null) return 'committed';
@@ -46,28 +46,28 @@ function fateOf(world: World, attempt: Attempt): Unit['fate'] {
 }
 
 /** Returns the units in start order. */
-export function unitsOf(world: World): Unit[] {
-  const { attempts, incidents } = accountOf(world);
-  const units: Unit[] = [];
-  const newest = new Map<NodeId, Unit>();
+export function unitsOf(world: World): WorkUnit[] {
+  const { attempts, incidents } = txnHistoryOf(world);
+  const units: WorkUnit[] = [];
+  const newest = new Map<NodeId, WorkUnit>();
   for (const attempt of attempts) {
     const { client, name, n, mark } = attempt;
     const mode = modeOf(attempt);
     const isSetup = attempt.origin === 'setup' || hasSetupName(attempt);
     const before = newest.get(client);
-    const isLoose = before?.mode === 'none' && before.fate === 'open';
-    const goesOn = isLoose && mode === 'none' && before.name === name;
-    const unit: Unit = goesOn
+    const isLoose = before?.mode === 'none' && before.status === 'open';
+    const continues = isLoose && mode === 'none' && before.name === name;
+    const unit: WorkUnit = continues
       ? before
-      : { name, client, mode, isSetup, attempts: [], n, endN: Infinity, fate: 'open' };
-    if (!goesOn) units.push(unit);
+      : { name, client, mode, isSetup, attempts: [], n, endN: Infinity, status: 'open' };
+    if (!continues) units.push(unit);
     if (!isSetup && name !== '') {
-      if (isLoose && !goesOn) Object.assign(before, { fate: 'committed', endN: n - 1 });
+      if (isLoose && !continues) Object.assign(before, { status: 'committed', endN: n - 1 });
       newest.set(client, unit);
     }
     unit.attempts.push(attempt);
     if (mode !== 'none' || mark?.does === 'commit' || mark?.does === 'rollback')
-      Object.assign(unit, { fate: fateOf(world, attempt), endN: attempt.endN ?? Infinity });
+      Object.assign(unit, { status: outcomeOf(world, attempt), endN: attempt.endN ?? Infinity });
   }
   // Between two of its steps, a unit without a transaction has no attempt that its client's death would end.
   for (const unit of units.filter(({ mode }) => mode === 'none')) {
@@ -75,20 +75,23 @@ export function unitsOf(world: World): Unit[] {
       ({ n, node, event }) =>
         event.type === 'client-died' && node === unit.client && n > unit.n && n <= unit.endN,
     );
-    if (death !== undefined) Object.assign(unit, { fate: 'aborted', endN: death.n });
-    if (unit.fate !== 'open' && unit.attempts.some((each) => fateOf(world, each) === 'unknown'))
-      unit.fate = 'unknown';
+    if (death !== undefined) Object.assign(unit, { status: 'aborted', endN: death.n });
+    if (
+      unit.status !== 'open' &&
+      unit.attempts.some((each) => outcomeOf(world, each) === 'unknown')
+    )
+      unit.status = 'unknown';
   }
   return units;
 }
 
 /** The unit to which the client's next step belongs, if one is open. */
-export const openUnit = (units: readonly Unit[], client: NodeId): Unit | undefined =>
-  units.findLast((unit) => unit.client === client && unit.fate === 'open' && unit.name !== '');
+export const openUnit = (units: readonly WorkUnit[], client: NodeId): WorkUnit | undefined =>
+  units.findLast((unit) => unit.client === client && unit.status === 'open' && unit.name !== '');
 
 /** Returns the latest group of transactions that overlap, directly or transitively, excluding standalone and historical reads. */
-export function newestOverlap(units: readonly Unit[]): Unit[] {
-  let set: Unit[] = [];
+export function newestOverlap(units: readonly WorkUnit[]): WorkUnit[] {
+  let set: WorkUnit[] = [];
   let endN = -1;
   for (const unit of units) {
     if (unit.name === '' || unit.attempts[0]?.mode.at !== undefined) continue;

@@ -3,11 +3,11 @@
 import { paragraph, t } from '../../../language/translate.ts';
 import { listed, shown } from '../../state/format.ts';
 import type { Anomaly } from './anomalies.ts';
-import { JUDGED_MAX, type Verdict } from './verdict.ts';
+import { JUDGED_MAX, type SerialVerdict } from './verdict.ts';
 
 type Words = readonly [what: string, why: string];
 
-export function verdictWords(verdict: Verdict): Words {
+export function verdictWords(verdict: SerialVerdict): Words {
   if (verdict.type === 'wrong') {
     const [what, why] = anomalyWords(verdict.anomaly);
     return [what, paragraph([why, t('No serial order gives this result.')])];

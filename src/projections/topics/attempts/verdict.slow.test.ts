@@ -2,7 +2,12 @@
 
 import { expect, test } from 'vitest';
 import { MODES, type Mode } from '../../../sim/mark.ts';
-import { byHand, linesOf, tableOf, textOf } from '../../../testing/harness/drivers/by-hand.ts';
+import {
+  byHand,
+  stepLines,
+  tableOf,
+  stepsTextOf,
+} from '../../../testing/harness/drivers/by-hand.ts';
 import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { columnOf, nextHelp } from '../../explanations/actions/step-column.ts';
 import { TRANSACTIONS_KEPT } from '../../state/mvcc.ts';
@@ -31,12 +36,12 @@ async function isWrong(
       seen === undefined ||
       tableOf(lab).rows.some(({ client, value }) => client === `c${who + 1}` && value === seen);
     if (step === undefined || !isDue) continue;
-    await runAll(lab, linesOf(`${who + 1} ${step}`, mode));
+    await runAll(lab, stepLines(`${who + 1} ${step}`, mode));
     const help = nextHelp(lab.world);
-    if (help === null || !('wish' in help)) continue;
-    const victim = Number(help.wish.client.slice(1));
+    if (help === null || !('request' in help)) continue;
+    const victim = Number(help.request.client.slice(1));
     left[victim - 1] = [];
-    await runAll(lab, linesOf(`${victim} rollback`));
+    await runAll(lab, stepLines(`${victim} rollback`));
   }
   expect(['c1', 'c2'].some((client) => columnOf(lab.world, client).isOpen)).toBe(false);
   return tableOf(lab).verdict?.type === 'wrong';
@@ -69,7 +74,7 @@ test('an open transaction keeps its rows, its mode and its reads while many othe
     'lock-reads',
   );
   expect(columnOf(lab.world, 'c1')).toMatchObject({ name: 'A', mode: 'lock-reads', isOpen: true });
-  expect(textOf(lab)).toMatch(/A: Read joe.*A: Write joe = 0 \+ 10.*locked by A/s);
-  await runAll(lab, linesOf('1 commit'));
+  expect(stepsTextOf(lab)).toMatch(/A: Read joe.*A: Write joe = 0 \+ 10.*locked by A/s);
+  await runAll(lab, stepLines('1 commit'));
   expect(tableOf(lab).verdict).toMatchObject({ why: 'many' });
 }, 200_000);

@@ -4,17 +4,17 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { World } from '../../state/world.ts';
-import { accessesOf, cancelsOut, type Access } from './accesses.ts';
+import { accessesOf, cancelsOut, type KeyAccess } from './accesses.ts';
 import { anomalyOf, type Anomaly } from './anomalies.ts';
-import type { Attempt } from './attempt.ts';
-import { accountOf } from './attempts.ts';
-import { wholeHistory } from './key-histories.ts';
-import { commitTsOf, newestOverlap, unitsOf, type Unit } from './units.ts';
+import type { TxnAttempt } from './attempt.ts';
+import { txnHistoryOf } from './attempts.ts';
+import { fullHistory } from './key-histories.ts';
+import { commitTsOf, newestOverlap, unitsOf, type WorkUnit } from './units.ts';
 
 /** Six transactions have 720 orders. */
 export const JUDGED_MAX = 6;
 
-export type Verdict = Readonly<
+export type SerialVerdict = Readonly<
   { /** The record with which the last of them ended. */ n: number } & (
     | { type: 'serial'; order: readonly string[]; aborted: readonly string[] }
     | { type: 'wrong'; anomaly: Anomaly }
@@ -25,17 +25,21 @@ export type Verdict = Readonly<
 type Values = ReadonlyMap<Bytes, Bytes | null>;
 
 /** Returns null unless the latest transactions overlapped and have all ended. */
-export function verdictOf(world: World, all: readonly Unit[] = unitsOf(world)): Verdict | null {
+export function verdictOf(
+  world: World,
+  all: readonly WorkUnit[] = unitsOf(world),
+): SerialVerdict | null {
   const units = newestOverlap(all);
-  return units.filter(({ isSetup }) => !isSetup).length < 2 ? null : verdictOn(world, units);
+  return units.filter(({ isSetup }) => !isSetup).length < 2 ? null : judgeUnits(world, units);
 }
 
 /** Judges these units together, whether or not they overlapped. Returns null while any of them is open. */
-export function verdictOn(world: World, units: readonly Unit[]): Verdict | null {
+export function judgeUnits(world: World, units: readonly WorkUnit[]): SerialVerdict | null {
   const n = Math.max(...units.map(({ endN }) => endN));
   if (n === Infinity) return null;
   if (units.length > JUDGED_MAX) return { n, type: 'unjudged', why: 'many' };
-  if (units.some(({ fate }) => fate === 'unknown')) return { n, type: 'unjudged', why: 'unknown' };
+  if (units.some(({ status }) => status === 'unknown'))
+    return { n, type: 'unjudged', why: 'unknown' };
   if (!isFullyKnown(world, units)) return { n, type: 'unjudged', why: 'unseen' };
   const attempts = units.flatMap((unit) => unit.attempts);
   const keys = [...new Set(attempts.flatMap(({ writes }) => writes.map(([key]) => key)))];
@@ -44,11 +48,11 @@ export function verdictOn(world: World, units: readonly Unit[]): Verdict | null 
   const end = new Map(keys.map((key) => [key, valueAt(world, key, Infinity)]));
   const accesses = units.flatMap((unit) => accessesOf(world, unit, keys));
   const committed = units
-    .filter(({ fate }) => fate === 'committed')
+    .filter(({ status }) => status === 'committed')
     .toSorted((a, b) => a.endN - b.endN);
   const order = serialOrder(committed, accesses, start, end);
   if (order === null) return { n, type: 'wrong', anomaly: anomalyOf(accesses) };
-  const aborted = units.filter(({ fate }) => fate === 'aborted');
+  const aborted = units.filter(({ status }) => status === 'aborted');
   return {
     n,
     type: 'serial',
@@ -58,13 +62,13 @@ export function verdictOn(world: World, units: readonly Unit[]): Verdict | null 
 }
 
 /** A program's library hides some of its steps, and the log lacks a transaction that began too long ago. */
-function isFullyKnown(world: World, units: readonly Unit[]): boolean {
-  const { attempts, erasedN = -1 } = accountOf(world);
+function isFullyKnown(world: World, units: readonly WorkUnit[]): boolean {
+  const { attempts, erasedN = -1 } = txnHistoryOf(world);
   const own = units.flatMap((unit) => unit.attempts);
   const from = own[0]?.from ?? 0;
   const firstTs = Math.min(...own.map(({ startTs }) => startTs ?? Infinity));
   // A dead client's commit may arrive after its transaction seemed to be over.
-  const isLate = (other: Attempt): boolean =>
+  const isLate = (other: TxnAttempt): boolean =>
     !own.includes(other) && (commitTsOf(world, other) ?? 0) > firstTs;
   return (
     erasedN < (own[0]?.n ?? 0) &&
@@ -80,24 +84,24 @@ function isFullyKnown(world: World, units: readonly Unit[]): boolean {
 
 /** A committed value counts even while it is still in its lock. */
 export function valueAt(world: World, key: Bytes, ts: number): Bytes | null {
-  const { attempts, keys } = accountOf(world);
+  const { attempts, keys } = txnHistoryOf(world);
   const written = attempts.flatMap((attempt) => {
     const write = attempt.writes.find(([each]) => each === key);
     const commitTs = write && !cancelsOut(attempt, key) && commitTsOf(world, attempt);
     return commitTs ? [{ commitTs, value: write[1] }] : [];
   });
-  const visible = [...wholeHistory(world, key, keys.get(key)).versions, ...written].filter(
+  const visible = [...fullHistory(world, key, keys.get(key)).versions, ...written].filter(
     ({ commitTs }) => commitTs <= ts,
   );
   return visible.toSorted((a, b) => a.commitTs - b.commitTs).at(-1)?.value ?? null;
 }
 
 function serialOrder(
-  left: readonly Unit[],
-  accesses: readonly Access[],
+  left: readonly WorkUnit[],
+  accesses: readonly KeyAccess[],
   values: Values,
   end: Values,
-): Unit[] | null {
+): WorkUnit[] | null {
   if (left.length === 0)
     return [...end].every(([key, value]) => values.get(key) === value) ? [] : null;
   for (const first of left) {
@@ -119,7 +123,7 @@ function serialOrder(
 }
 
 /** Returns the resulting values, or null if a read would get a different value or an insert would fail. */
-function runAlone(accesses: readonly Access[], before: Values): Values | null {
+function runAlone(accesses: readonly KeyAccess[], before: Values): Values | null {
   const values = new Map(before);
   for (const { type, step, key, value } of accesses) {
     if (type === 'read' && values.get(key) !== value) return null;

@@ -1,8 +1,8 @@
 // Recognizes a transfer: a transaction that takes an amount from one key and adds it to another.
 
 import type { Bytes } from '../../../base/bytes.ts';
-import { versionsOfKey } from '../transactions/key-home.ts';
-import { isBalance, type Transaction } from '../../state/mvcc.ts';
+import { versionsOfKey } from '../transactions/key-lookup.ts';
+import { isBalance, type TrackedTxn } from '../../state/mvcc.ts';
 import { settledRead } from '../transactions/read-at.ts';
 import type { World } from '../../state/world.ts';
 
@@ -15,7 +15,7 @@ export interface Transfer {
 }
 
 /** Returns the transfer that a transaction makes, or null if it does something else or the versions it read are gone. */
-export function transferOf(world: World, { buffer, startTs }: Transaction): Transfer | null {
+export function transferOf(world: World, { buffer, startTs }: TrackedTxn): Transfer | null {
   if (buffer.length !== 2) return null;
   const changes = buffer.map(([key, value]) => {
     const versions = versionsOfKey(world, key);

@@ -5,18 +5,18 @@ import { expect, test } from 'vitest';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { transferInFocus } from './account-words.ts';
-import { invitation, narrateKeys } from '../../explanations/narrator/accounts.ts';
+import { transferPrompt, narrateKeys } from '../../explanations/narrator/accounts.ts';
 import { narrate } from '../../explanations/narrator/narrate.ts';
 import { textOfParts } from '../wording/line.ts';
-import { explain } from '../../explanations/events/all.ts';
+import { explainEvent } from '../../explanations/events/explain-event.ts';
 import { foldRecord } from '../../fold/fold.ts';
 import { newWorld } from '../../state/world.ts';
 import { clientCard } from '../../pictures/cluster/client-card.ts';
 import { txnNotes } from '../../pictures/cluster/txn-notes.ts';
 import { txnWork } from '../../pictures/cluster/txn-work.ts';
-import { heldKey } from '../../pictures/cluster/replica-keys.ts';
-import { leaderOf } from '../cluster/questions.ts';
-import { regionOfKey } from '../transactions/key-home.ts';
+import { replicaKey } from '../../pictures/cluster/replica-keys.ts';
+import { leaderOf } from '../cluster/selectors.ts';
+import { regionOfKey } from '../transactions/key-lookup.ts';
 import { bankOf } from './bank.ts';
 import { txnStages } from '../transactions/stages.ts';
 
@@ -42,8 +42,8 @@ function onTile({ world }: Lab, key: string): string {
   const leader = leaderOf(world, regionOfKey(world, key) ?? 0);
   if (leader === null) return '';
   const name = { space: 'txn', key } as const;
-  const { state } = heldKey(world, leader, name, world.at);
-  const { role, news } = txnNotes(world, world.at, leader, { ...name, state, fate: null });
+  const { state } = replicaKey(world, leader, name, world.at);
+  const { role, news } = txnNotes(world, world.at, leader, { ...name, state, outcome: null });
   return [role[0], news[0]].join('; ');
 }
 
@@ -70,7 +70,7 @@ async function bank(apart: boolean, records: JournalRecord[] = []) {
 test('a transfer over two Regions: for a while less is stored than a read returns', async () => {
   const { lab, now, watch, headline } = await bank(true);
   const { world } = lab;
-  expect(invitation(world, world.at, KEYS, narrate(world, world.at).kind)).toBe(
+  expect(transferPrompt(world, world.at, KEYS, narrate(world, world.at).kind)).toBe(
     'Two accounts, 200 in all. Move some money.',
   );
   await runAll(lab, ['move 30 ann bob']);
@@ -206,7 +206,7 @@ function linesOf(records: readonly JournalRecord[]): string {
   return records
     .map((record) => {
       foldRecord(world, record);
-      return textOfParts(explain(world, record)?.parts ?? []);
+      return textOfParts(explainEvent(world, record)?.parts ?? []);
     })
     .join('\n');
 }

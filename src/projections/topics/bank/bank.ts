@@ -6,23 +6,23 @@ import type { Bytes } from '../../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { Operation } from '../../state/clients.ts';
 import { canTalk } from '../cluster/reach.ts';
-import { regionOfKey, versionsOfKey } from '../transactions/key-home.ts';
-import { isBalance, type KeyVersions, type Transaction } from '../../state/mvcc.ts';
-import { canDecide, storesOf } from '../cluster/questions.ts';
+import { regionOfKey, versionsOfKey } from '../transactions/key-lookup.ts';
+import { isBalance, type KeyVersions, type TrackedTxn } from '../../state/mvcc.ts';
+import { canDecide, storesOf } from '../cluster/selectors.ts';
 import {
   asksPrimary,
   missesCommit,
   readAt,
   settledRead,
-  type Resolved,
+  type LockResolution,
 } from '../transactions/read-at.ts';
 import type { World } from '../../state/world.ts';
-import { expiryOf, isTorn, overAt, txnOf } from '../transactions/transaction.ts';
+import { expiryOf, isTorn, finishedAt, txnOf } from '../transactions/transaction.ts';
 
 /** `committed` and `undone` apply only while the transfer responsible is still shown. */
 export type AccountState = 'free' | 'locked' | 'expired' | 'committed' | 'undone';
 
-export interface Account {
+export interface BankAccount {
   readonly key: Bytes;
   /** The newest committed value on the leader, or null if there is none. */
   readonly stored: Bytes | null;
@@ -32,7 +32,7 @@ export interface Account {
   readonly isMisread: boolean;
   readonly state: AccountState;
   /** The transaction behind this state. */
-  readonly txn: Transaction | null;
+  readonly txn: TrackedTxn | null;
   /** Depending on the state, the value pending in the lock, the value before the commit, or the value that was rolled back. */
   readonly other: Bytes | null;
   /** The time from which others may remove the lock, or null if there is no lock. */
@@ -40,15 +40,15 @@ export interface Account {
 }
 
 export interface Bank {
-  readonly accounts: readonly Account[];
+  readonly accounts: readonly BankAccount[];
   /** The transfers that are in progress or have just ended, in start order. */
-  readonly transfers: readonly Transaction[];
+  readonly transfers: readonly TrackedTxn[];
   readonly tellers: readonly Teller[];
   /** The totals, or null if a value is not a number. */
   readonly stored: number | null;
   readonly read: number | null;
   /** Why the result of a new read cannot be predicted, or null if it can. */
-  readonly outage: Outage | null;
+  readonly outage: BankOutage | null;
   /** A read sees only part of a transaction. */
   readonly isWrong: boolean;
   /** False if a key holds something other than a number, in which case the keys are not accounts. */
@@ -56,7 +56,7 @@ export interface Bank {
 }
 
 /** PD hands out no timestamp, a Region has no majority, or a broken rule leaves the result to a race. */
-export type Outage =
+export type BankOutage =
   | { readonly type: 'pd' | 'race' }
   | { readonly type: 'region'; readonly key: Bytes };
 
@@ -87,7 +87,7 @@ export function bankOf(world: World, now: Micros, keys: readonly Bytes[]): Bank 
   };
 }
 
-function outageOf(world: World, keys: readonly Bytes[]): Outage | null {
+function outageOf(world: World, keys: readonly Bytes[]): BankOutage | null {
   const runs = (node: NodeId) => world.nodes[node]?.status === 'up';
   if (pdLeader(world) === null) return { type: 'pd' };
   // A reader waits at each lock of an async commit, and without the primary it acts on whichever expires first.
@@ -116,8 +116,8 @@ function accountOf(
   world: World,
   now: Micros,
   key: Bytes,
-  transfers: readonly Transaction[],
-): Account {
+  transfers: readonly TrackedTxn[],
+): BankAccount {
   const versions = versionsOfKey(world, key);
   const base = { key, expiresAt: null, isMisread: false };
   if (versions === null)
@@ -141,9 +141,9 @@ function accountOf(
 
 function lastChange(
   versions: KeyVersions,
-  transfers: readonly Transaction[],
-): Pick<Account, 'state' | 'txn' | 'other'> {
-  const endOf = ({ keys }: Transaction) => keys.find(({ key }) => key === versions.key)?.end;
+  transfers: readonly TrackedTxn[],
+): Pick<BankAccount, 'state' | 'txn' | 'other'> {
+  const endOf = ({ keys }: TrackedTxn) => keys.find(({ key }) => key === versions.key)?.end;
   const newest = versions.writes.find(
     ({ writeType }) => writeType === 'Put' || writeType === 'Delete',
   );
@@ -160,18 +160,18 @@ function lastChange(
   return { state: 'undone', txn: undone, other };
 }
 
-function valueAt(versions: KeyVersions, ts: number, resolved: Resolved | null): Bytes | null {
+function valueAt(versions: KeyVersions, ts: number, resolved: LockResolution | null): Bytes | null {
   const { result } = readAt(versions, ts, { resolved });
   return result.type === 'found' ? result.value : null;
 }
 
 /** Returns the latest transfer, and all those that overlapped it or have left locks. */
-function transfersOf(world: World, keys: readonly Bytes[]): Transaction[] {
+function transfersOf(world: World, keys: readonly Bytes[]): TrackedTxn[] {
   const all = world.transactions.list.filter((txn) => isTransfer(txn, keys));
   const newest = all.at(-1);
   if (newest === undefined) return [];
   return all.filter((txn) => {
-    const over = overAt(txn);
+    const over = finishedAt(txn);
     return txn === newest || over === null || over > newest.begunAt;
   });
 }
@@ -180,18 +180,20 @@ function transfersOf(world: World, keys: readonly Bytes[]): Transaction[] {
  * A transfer reads or locks accounts in order to change them. A write-only transaction just opens accounts, so it counts
  * only while it is in progress.
  */
-function isTransfer(txn: Transaction, keys: readonly Bytes[]): boolean {
+function isTransfer(txn: TrackedTxn, keys: readonly Bytes[]): boolean {
   const { reads, buffer, phase, move } = txn;
   if (txn.pessimistic && txn.keys.some(({ key }) => keys.includes(key))) return true;
   if (buffer.length > 0)
-    return (reads.length > 0 || overAt(txn) === null) && buffer.some(([key]) => keys.includes(key));
+    return (
+      (reads.length > 0 || finishedAt(txn) === null) && buffer.some(([key]) => keys.includes(key))
+    );
   if (phase !== 'open' && phase !== 'abandoned' && phase !== 'failed') return false;
   if (reads.length > 0) return reads.some(({ key }) => keys.includes(key));
   return move !== null && keys.includes(move.from);
 }
 
 /** Returns the total balance when a transaction began, or null if that is no longer known. */
-export const totalBefore = (world: World, { accounts }: Bank, txn: Transaction): number | null =>
+export const totalBefore = (world: World, { accounts }: Bank, txn: TrackedTxn): number | null =>
   sumOf(
     accounts.map(({ key }) => {
       const versions = versionsOfKey(world, key);
@@ -202,7 +204,7 @@ export const totalBefore = (world: World, { accounts }: Bank, txn: Transaction):
 /** The number of clients shown. Those with a transfer take priority. */
 const TELLERS = 2;
 
-function tellersOf(world: World, transfers: readonly Transaction[]): Teller[] {
+function tellersOf(world: World, transfers: readonly TrackedTxn[]): Teller[] {
   const busy = transfers.map(({ client }) => client).toReversed();
   const clients = [...new Set([...busy, ...Object.keys(world.clients)])].slice(0, TELLERS);
   return clients.toSorted().map((client) => {

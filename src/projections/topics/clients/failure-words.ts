@@ -6,7 +6,7 @@ import type { BackoffKind } from '../../../tikv/client/backoff.ts';
 import type { CallError, Doubt, Failure } from '../../../tikv/client/failure.ts';
 import type { ClientOutcome } from '../../../tikv/client/request.ts';
 import { journalWords } from '../journal/journal-sentences.ts';
-import type { Setback } from '../../state/clients.ts';
+import type { HiddenCause } from '../../state/clients.ts';
 import { duration, nodeName, nodeNames, shown } from '../../state/format.ts';
 import { refusalClause } from '../transactions/refusal-words.ts';
 import { writeDoubtWords } from './region-error-words.ts';
@@ -19,41 +19,41 @@ export const statements = (first: string, ...rest: readonly (string | null)[]): 
     .reduce((before, next) => t('{before}. {next}', { before, next }), first);
 
 /** Appends the operation's hidden cause, if any, to a statement. There is no final period. */
-export const withSetback = (statement: string, setback: Setback | null): string =>
-  statements(statement, setback && setbackStatement(setback));
+export const withHiddenCause = (statement: string, cause: HiddenCause | null): string =>
+  statements(statement, cause && hiddenCauseStatement(cause));
 
-export function setbackStatement(setback: Setback): string {
-  switch (setback.type) {
+export function hiddenCauseStatement(cause: HiddenCause): string {
+  switch (cause.type) {
     case 'lost-lock':
-      return t('An unsafe recovery lost its lock on {key}', { key: shown(setback.key) });
+      return t('An unsafe recovery lost its lock on {key}', { key: shown(cause.key) });
     case 'lost-write':
-      return t('An unsafe recovery lost the last write of {key}', { key: shown(setback.key) });
+      return t('An unsafe recovery lost the last write of {key}', { key: shown(cause.key) });
     case 'recovery':
-      return setback.hasFailed
+      return cause.hasFailed
         ? t('Its Region has lost its majority, and the unsafe recovery did not finish')
         : t('Its Region has lost its majority, and an unsafe recovery is under way');
     case 'hung-disk':
       return t(
         '{count, plural, one {The disk of {stores} hangs} other {The disks of {stores} hang}}',
-        { count: setback.stores.length, stores: nodeNames(setback.stores) },
+        { count: cause.stores.length, stores: nodeNames(cause.stores) },
       );
   }
-  return assertNever(setback);
+  return assertNever(cause);
 }
 
 /** A clause that says why an operation has no result: `S1 did not answer in time`. */
 export function whyWords(
   outcome: Exclude<ClientOutcome, { status: 'ok' }>,
-  setback: Setback | null = null,
+  cause: HiddenCause | null = null,
 ): string {
   // The store's error alone would put the blame on another client.
-  if (outcome.why.type === 'txn-refused' && setback?.type === 'lost-lock')
+  if (outcome.why.type === 'txn-refused' && cause?.type === 'lost-lock')
     return t('an unsafe recovery lost its lock on {key} ({error})', {
-      key: shown(setback.key),
+      key: shown(cause.key),
       error: outcome.why.error.kind,
     });
   const own = outcome.status === 'failed' ? failureWords(outcome.why) : doubtWords(outcome.why);
-  return withSetback(own, setback);
+  return withHiddenCause(own, cause);
 }
 
 function failureWords(why: Failure): string {

@@ -4,7 +4,7 @@
 
 import type { Micros } from '../../../tikv/ids.ts';
 import { WAIT_FOR_LOCK_TIMEOUT } from '../../../tikv/txn/lock-wait-timeout.ts';
-import type { LockInWay } from '../../state/clients.ts';
+import type { BlockingLock } from '../../state/clients.ts';
 import type { Flight } from '../../state/messages.ts';
 import { defaultTiming, type World } from '../../state/world.ts';
 
@@ -12,10 +12,10 @@ import { defaultTiming, type World } from '../../state/world.ts';
 const TRIPS_TO_QUEUE = 10;
 
 /** Whether every waiter is queued, is known to the detector, and will stay long enough for another step to arrive. */
-export function areQueuesSteady(world: World, locks: readonly LockInWay[]): boolean {
+export function areQueuesSteady(world: World, locks: readonly BlockingLock[]): boolean {
   const ages = locks.flatMap(({ queuedAt }) => (queuedAt === null ? [] : world.at - queuedAt));
   if (ages.length === 0) return true;
-  if (world.flights.some((flight) => isDetecting(world, flight)) || hasCircle(locks)) return false;
+  if (world.flights.some((flight) => isDetecting(world, flight)) || hasCycle(locks)) return false;
   const oldest = Math.max(...ages);
   if (oldest <= WAIT_FOR_LOCK_TIMEOUT / 2) return true;
   // Staggered waiters are never all freshly queued. The best moment is then just after one of them has requeued.
@@ -27,7 +27,7 @@ export function areQueuesSteady(world: World, locks: readonly LockInWay[]): bool
 
 const JUST_AFTER: Micros = 60_000;
 
-function slowestTrip(world: World, locks: readonly LockInWay[]): Micros {
+function slowestTrip(world: World, locks: readonly BlockingLock[]): Micros {
   const links = Object.values(world.links).filter(({ to }) => locks.some(({ by }) => by.to === to));
   return Math.max(defaultTiming(world).latency, ...links.map(({ latency }) => latency));
 }
@@ -41,12 +41,12 @@ function isDetecting({ clients }: World, { message, from, to, arrivesAt }: Fligh
 }
 
 /** A detector that has missed a wait finds the cycle on a later attempt. */
-function hasCircle(locks: readonly LockInWay[]): boolean {
+function hasCycle(locks: readonly BlockingLock[]): boolean {
   const behindWaiters = locks.filter(({ lockTs }) =>
     locks.some(
       ({ by: { request } }) =>
         request?.type === 'acquire-pessimistic-lock' && request.startTs === lockTs,
     ),
   );
-  return behindWaiters.length < locks.length ? hasCircle(behindWaiters) : locks.length > 0;
+  return behindWaiters.length < locks.length ? hasCycle(behindWaiters) : locks.length > 0;
 }

@@ -3,16 +3,16 @@
 import { assertNever } from '../../../base/assert.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { operationStatus } from './operation-status.ts';
-import { operation } from '../cluster/questions.ts';
+import { operation } from '../cluster/selectors.ts';
 import { callErrorWords } from './failure-words.ts';
 import { endedSentence } from './outcome-words.ts';
 import { nodeName } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 import { conflictOf, conflictReason } from '../transactions/conflict-words.ts';
-import { readReason } from './reading-words.ts';
+import { readReason } from './read-details-words.ts';
 
 /** Returns null if the operation does not exist or is too old to be kept. */
-export function outcomeOf(world: World, op: number | null): string | null {
+export function operationSentence(world: World, op: number | null): string | null {
   const found = op === null ? null : operation(world, op);
   if (found === null) return null;
   const { client } = found;

@@ -2,34 +2,34 @@
 
 import { assertNever } from '../../../base/assert.ts';
 import type { Bytes } from '../../../base/bytes.ts';
-import { rich, t, type Part } from '../../../language/translate.ts';
+import { rich, t, type TextPart } from '../../../language/translate.ts';
 import {
   isRaw,
   type ClientOutcome,
   type ClientRequest,
   type ClientResult,
 } from '../../../tikv/client/request.ts';
-import type { Fallback, Setback, UnseenPair } from '../../state/clients.ts';
+import type { ReadFallback, HiddenCause, UnseenPair } from '../../state/clients.ts';
 import { nodeName, series, shown, nodeNames } from '../../state/format.ts';
-import { setbackStatement, statements, whyWords } from './failure-words.ts';
-import { wordOf } from '../wording/line-word.ts';
+import { hiddenCauseStatement, statements, whyWords } from './failure-words.ts';
+import { wordOf } from '../wording/console-word.ts';
 import { asSentence, textOfParts } from '../wording/line.ts';
 import { firstFew, pairWords, requestWords, touchedKeysWords, withAge } from './request-words.ts';
 import { keysWord } from '../transactions/txn-words.ts';
 
 /** A request with its outcome. */
-export interface Ended {
+export interface OperationResult {
   readonly request: ClientRequest;
   readonly outcome: ClientOutcome;
   readonly unseen: readonly UnseenPair[];
   readonly isUnlocked?: boolean;
   readonly isLockLost?: boolean;
-  readonly fallback?: Fallback;
-  readonly setback?: Setback | null;
+  readonly fallback?: ReadFallback;
+  readonly setback?: HiddenCause | null;
 }
 
 /** Formats an ended operation as a line of the event list, with the result in bold and no final period. */
-export function endedLine(client: string, ended: Ended): Part[] {
+export function endedLine(client: string, ended: OperationResult): TextPart[] {
   const { request, outcome } = ended;
   const detail = endedDetail(ended);
   if (outcome.status === 'ok') {
@@ -54,18 +54,18 @@ export function endedLine(client: string, ended: Ended): Part[] {
 }
 
 /** Returns the text after the bold part of that line: the reason for a failure, or the notes on a success. */
-export function endedDetail(ended: Ended): string | null {
-  const { request, outcome, unseen, isUnlocked = false, fallback, setback = null } = ended;
-  if (outcome.status === 'undetermined') return whyWords(outcome, setback);
+export function endedDetail(ended: OperationResult): string | null {
+  const { request, outcome, unseen, isUnlocked = false, fallback, setback: cause = null } = ended;
+  if (outcome.status === 'undetermined') return whyWords(outcome, cause);
   if (outcome.status === 'failed')
     return statements(
-      whyWords(outcome, setback),
+      whyWords(outcome, cause),
       outcome.why.type === 'no-account' ? unseenNote(request, unseen) : null,
     );
   const [note, ...more] = [
     fallback === undefined ? null : fallbackNote(request, fallback),
     idleWaitNote(request, outcome.result),
-    setback && setbackStatement(setback),
+    cause && hiddenCauseStatement(cause),
     ended.isLockLost ? lostLockNote(request) : null,
     isUnlocked ? unlockedNote(request) : unseenNote(request, unseen),
   ].filter((each) => each !== null);
@@ -73,18 +73,18 @@ export function endedDetail(ended: Ended): string | null {
 }
 
 /** Like `endedLine`, but as plain text for embedding in a sentence: `c1 wrote a = 3`, `c1 read a: not found`. */
-export const endedWords = (client: string, ended: Ended): string =>
+export const endedWords = (client: string, ended: OperationResult): string =>
   textOfParts(endedLine(client, ended));
 
 /** Like `endedWords`, with a final period. */
-export const endedSentence = (client: string, ended: Ended): string =>
+export const endedSentence = (client: string, ended: OperationResult): string =>
   asSentence(endedWords(client, ended));
 
 /** Only what happened, without reasons or notes: `c1 could not write a = 3`. */
-export const endedHeadline = (client: string, ended: Ended): string =>
+export const endedHeadline = (client: string, ended: OperationResult): string =>
   textOfParts(endedLine(client, ended).filter(({ tone }) => tone === 'strong'));
 
-function fallbackNote(request: ClientRequest, fallback: Fallback): string {
+function fallbackNote(request: ClientRequest, fallback: ReadFallback): string {
   const { why, region, isSamePath = false, others = [] } = fallback;
   const store = nodeName(fallback.store);
   const rest =
@@ -153,13 +153,13 @@ function unseenNote(request: ClientRequest, unseen: readonly UnseenPair[]): stri
       'Transactions wrote {pairs}; raw reads do not see {count, plural, one {it. To see it} other {them. To see them}}, type: {line}',
       { pairs, count, line: consoleLine('read', keys) },
     );
-  const twins = t(
+  const rawNote = t(
     '{count, plural, one {There is also a raw key, {pairs}; transactions do not see it} other {There are also raw keys, {pairs}; transactions do not see them}}',
     { count, pairs },
   );
   const line = consoleLine(count > 1 ? 'scan' : 'get', keys.slice(0, 1));
   return statements(
-    twins,
+    rawNote,
     request.type === 'read' || request.type === 'move'
       ? t('To see {count, plural, one {it} other {them}}: {line}', { count, line })
       : t('To see {count, plural, one {it} other {them}}, commit first, then: {line}', {
@@ -263,11 +263,11 @@ const pairsWords = (pairs: readonly (readonly [Bytes, Bytes])[]): string =>
   foundWords(pairs, ([key, value]) => pairWords(key, value));
 
 /** The answer alone, for a table that shows the request next to it: `written`, `a = 3`, `not found`. */
-export function answerWords(outcome: ClientOutcome, setback?: Setback | null): string {
+export function answerWords(outcome: ClientOutcome, cause?: HiddenCause | null): string {
   if (outcome.status === 'failed')
-    return t('failed: {reason}', { reason: whyWords(outcome, setback) });
+    return t('failed: {reason}', { reason: whyWords(outcome, cause) });
   if (outcome.status === 'undetermined')
-    return t('outcome unknown: {reason}', { reason: whyWords(outcome, setback) });
+    return t('outcome unknown: {reason}', { reason: whyWords(outcome, cause) });
   const { result } = outcome;
   switch (result.type) {
     case 'put':

@@ -2,16 +2,16 @@
 
 import type { NodeId } from '../../../tikv/ids.ts';
 import { keysOf } from '../../../tikv/txn/request.ts';
-import type { LockInWay, Pending, PendingCall } from '../../state/clients.ts';
+import type { BlockingLock, PendingWork, PendingCall } from '../../state/clients.ts';
 import type { World } from '../../state/world.ts';
 
-const NOTHING: Pending = { calls: [], backoffs: [], locks: [], active: null };
+const NOTHING: PendingWork = { calls: [], backoffs: [], locks: [], active: null };
 
-export const pendingOf = (world: World, client: NodeId): Pending =>
+export const pendingOf = (world: World, client: NodeId): PendingWork =>
   world.clients[client]?.pending ?? NOTHING;
 
 /** Whether the call tries to access the locked key, on behalf of the operation that encountered the lock. */
-export function asksFor({ op, request }: PendingCall, { by, key }: LockInWay): boolean {
+export function asksFor({ op, request }: PendingCall, { by, key }: BlockingLock): boolean {
   if (request === null || op !== by.op) return false;
   switch (request.type) {
     case 'get':
@@ -29,7 +29,7 @@ export function asksFor({ op, request }: PendingCall, { by, key }: LockInWay): b
 }
 
 /** Whether the call only checks that the lock is still there, or that its transaction is still running. */
-export const polls = (call: PendingCall, lock: LockInWay): boolean =>
+export const polls = (call: PendingCall, lock: BlockingLock): boolean =>
   call.request?.type === 'check-txn-status'
     ? call.request.lockTs === lock.lockTs
     : asksFor(call, lock);

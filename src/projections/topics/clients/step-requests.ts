@@ -6,13 +6,13 @@ import type { Command } from '../../../sim/command.ts';
 import type { StepKind, StepMark } from '../../../sim/mark.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
 import type { Operation } from '../../state/clients.ts';
-import type { Deed } from '../../state/deeds.ts';
+import type { UserCommand } from '../../state/user-commands.ts';
 import type { World } from '../../state/world.ts';
 import { requestWords, touchedKeysWords } from './request-words.ts';
-import { operation } from '../cluster/questions.ts';
+import { operation } from '../cluster/selectors.ts';
 import { txnOf } from '../transactions/transaction.ts';
 
-export interface GivenStep extends StepMark {
+export interface IssuedStep extends StepMark {
   /** The request that defines the step's purpose. */
   readonly request: ClientRequest;
   /** The operation that failed or is under way, or else the one that did the step's work on the stores. */
@@ -39,34 +39,34 @@ export const isBuffering = ({ type }: ClientRequest): boolean =>
 export const isWriteStep = ({ does }: StepMark): boolean =>
   does === 'write' || does === 'delete' || does === 'insert';
 
-const clientOf = ({ command }: Deed): string | null =>
+const clientOf = ({ command }: UserCommand): string | null =>
   'client' in command ? command.client : null;
 
 /** Returns null if the operation was not issued as part of a step. */
-export function stepAround(world: World, op: number | null): GivenStep | null {
-  const deed = world.deeds.list.findLast((each) => each.op === op);
-  if (op === null || deed?.step === undefined) return null;
-  const own = world.deeds.list.filter((each) => each.step && clientOf(each) === clientOf(deed));
-  let from = own.indexOf(deed);
+export function stepAround(world: World, op: number | null): IssuedStep | null {
+  const issued = world.deeds.list.findLast((each) => each.op === op);
+  if (op === null || issued?.step === undefined) return null;
+  const own = world.deeds.list.filter((each) => each.step && clientOf(each) === clientOf(issued));
+  let from = own.indexOf(issued);
   let to = from + 1;
   while (from > 0 && own[from]?.step?.follows) from -= 1;
   while (own[to]?.step?.follows) to += 1;
   const all = own.slice(from, to).flatMap((each) => operation(world, each.op ?? -1) ?? []);
   const firstOf = (types: Types): Operation | undefined =>
     types.flatMap((type) => all.filter(({ request }) => request.type === type))[0];
-  const purpose = firstOf(PURPOSES[deed.step.does]) ?? all.at(-1);
+  const purpose = firstOf(PURPOSES[issued.step.does]) ?? all.at(-1);
   if (purpose === undefined) return null;
   const { request } = purpose;
   const worker = isBuffering(request) ? firstOf(['commit', 'lock']) : undefined;
   const asked = all.find(({ outcome }) => outcome?.status !== 'ok') ?? worker ?? purpose;
-  return { ...deed.step, request, asked };
+  return { ...issued.step, request, asked };
 }
 
 /** The step that an action's own commands make up, or null if they are not a step. It needs no `World`. */
-export function stepAskedIn(
+export function stepInCommands(
   asked: readonly Command[],
   step: StepMark | undefined,
-): (Pick<GivenStep, 'does' | 'request'> & Pick<Operation, 'client'>) | null {
+): (Pick<IssuedStep, 'does' | 'request'> & Pick<Operation, 'client'>) | null {
   // A step's purpose is its last request, except that a scan locks its keys afterward.
   const purpose = asked.at(step?.does === 'scan' ? 0 : -1);
   if (step === undefined || purpose?.type !== 'request') return null;
@@ -74,21 +74,21 @@ export function stepAskedIn(
 }
 
 /** The operation that a command is about. For `continue`, that is the commit. */
-export function operationOfDeed(world: World, deed: Deed): Operation | null {
-  if (deed.command.type !== 'continue-commit')
-    return stepAround(world, deed.op)?.asked ?? operation(world, deed.op ?? -1);
-  const { ended = [], open = [] } = world.clients[deed.command.client] ?? {};
+export function operationOfCommand(world: World, issued: UserCommand): Operation | null {
+  if (issued.command.type !== 'continue-commit')
+    return stepAround(world, issued.op)?.asked ?? operation(world, issued.op ?? -1);
+  const { ended = [], open = [] } = world.clients[issued.command.client] ?? {};
   const isMeant = ({ request, startedAt, txnTs }: Operation): boolean =>
-    'stepwise' in request && startedAt <= deed.at && txnTs !== undefined;
+    'stepwise' in request && startedAt <= issued.at && txnTs !== undefined;
   return [...ended, ...open].findLast(isMeant) ?? null;
 }
 
 /** The name of the operation's transaction, or of its client if it has none. */
-export const askerName = (world: World, { op, txnTs, client }: Operation): string =>
+export const requesterName = (world: World, { op, txnTs, client }: Operation): string =>
   txnOf(world, txnTs ?? -1)?.name ?? stepAround(world, op)?.group ?? client;
 
 /** Describes the step as an infinitive phrase, such as `write ann = 70`. */
-export function stepWords({ does, request }: Pick<GivenStep, 'does' | 'request'>): string {
+export function txnStepWords({ does, request }: Pick<IssuedStep, 'does' | 'request'>): string {
   const keys = touchedKeysWords(request);
   if (does === 'commit')
     return 'stepwise' in request ? t('commit step by step') : t('commit (context: a step)');

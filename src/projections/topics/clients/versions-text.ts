@@ -2,19 +2,19 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
-import { valueIn } from './unseen.ts';
-import { isBare, valueOf, versionsOn, type LockRow, type TxnPhase } from '../../state/mvcc.ts';
-import { storeOfKey, versionsNow } from '../transactions/key-home.ts';
+import { valueIn } from './other-key-space.ts';
+import { isEmptyKey, valueOf, versionsOn, type LockRow, type TxnPhase } from '../../state/mvcc.ts';
+import { storeOfKey, versionsNow } from '../transactions/key-lookup.ts';
 import { settledRead } from '../transactions/read-at.ts';
 import { expiryOf } from '../transactions/transaction.ts';
 import type { World } from '../../state/world.ts';
 import { duration, nodeName, series, shown } from '../../state/format.ts';
-import { wordOf } from '../wording/line-word.ts';
+import { wordOf } from '../wording/console-word.ts';
 import { pairWords } from './request-words.ts';
 import { keysWord, tsWord } from '../transactions/txn-words.ts';
 
 /** The time until the lock expires. Null means that it has expired. */
-export function lifeLeft(world: World, lock: LockRow): string | null {
+export function timeToExpiry(world: World, lock: LockRow): string | null {
   const left = expiryOf(world, lock) - world.at;
   return left <= 0 ? null : duration(Math.ceil(left / 1000) * 1000);
 }
@@ -29,7 +29,7 @@ function noVersionsWords(world: World, key: Bytes): string {
   );
 }
 
-const rawTwinWords = (key: Bytes, value: Bytes): string =>
+const rawKeyNote = (key: Bytes, value: Bytes): string =>
   t('There is also a raw key, {pair}; transactions do not see it. To read it: get {word}', {
     pair: pairWords(key, value),
     word: wordOf(key),
@@ -40,7 +40,7 @@ function lockRowWords(world: World, lock: LockRow): string {
   const startTs = tsWord(world, lock.startTs);
   const type = lock.lockType;
   const primary = shown(lock.primary);
-  const time = lifeLeft(world, lock);
+  const time = timeToExpiry(world, lock);
   return time === null
     ? t('{startTs} {type}, primary {primary}, expired', { startTs, type, primary })
     : t('{startTs} {type}, primary {primary}, expires in {time}', { startTs, type, primary, time });
@@ -50,7 +50,8 @@ function lockRowWords(world: World, lock: LockRow): string {
 export function mvccText(world: World, key: Bytes): string {
   const store = storeOfKey(world, key);
   const versions = store === null ? null : versionsOn(world.transactions, store, key);
-  if (store === null || versions === null || isBare(versions)) return noVersionsWords(world, key);
+  if (store === null || versions === null || isEmptyKey(versions))
+    return noVersionsWords(world, key);
   const { lock, writes, values, region } = versions;
   const rows = writes.map((write) => {
     const value = valueOf(versions, write);
@@ -72,7 +73,7 @@ export function mvccText(world: World, key: Bytes): string {
     ...section('LOCK', [lock === null ? t('none') : lockRowWords(world, lock)]),
     ...section('WRITE', rows.length === 0 ? [t('none')] : rows),
     ...section('DEFAULT', long.length === 0 ? [t('none: short values are in WRITE')] : long),
-    ...(raw === null ? [] : [rawTwinWords(key, raw)]),
+    ...(raw === null ? [] : [rawKeyNote(key, raw)]),
   ].join('\n');
 }
 

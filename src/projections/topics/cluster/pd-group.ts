@@ -3,27 +3,27 @@
 import { PD_NODE, pdNodes, type NodeId } from '../../../tikv/ids.ts';
 import type { StableWorld } from '../../state/world.ts';
 
-type Seen = Pick<StableWorld, 'nodes' | 'pd' | 'settings'>;
+type PdWorld = Pick<StableWorld, 'nodes' | 'pd' | 'settings'>;
 
-export const isPdGroup = ({ settings }: Pick<Seen, 'settings'>): boolean =>
+export const isPdGroup = ({ settings }: Pick<PdWorld, 'settings'>): boolean =>
   settings['pd.members'] > 1;
 
-export const pdMembers = ({ settings }: Pick<Seen, 'settings'>): NodeId[] =>
+export const pdMembers = ({ settings }: Pick<PdWorld, 'settings'>): NodeId[] =>
   pdNodes(settings['pd.members']);
 
 /** Returns the member that is currently serving, or null if none is. */
-export function pdLeader(world: Seen): NodeId | null {
+export function pdLeader(world: PdWorld): NodeId | null {
   const leader = isPdGroup(world) ? world.pd.group.leader : PD_NODE;
   return leader !== null && world.nodes[leader]?.status === 'up' ? leader : null;
 }
 
 /** Returns the member that represents PD: its leader, or else the one that led last. */
-export const pdNode = ({ pd }: Pick<Seen, 'pd'>): NodeId => pd.group.last ?? PD_NODE;
+export const pdNode = ({ pd }: Pick<PdWorld, 'pd'>): NodeId => pd.group.last ?? PD_NODE;
 
 export type MemberRole = 'leader' | 'follower' | 'candidate' | 'elected';
 
 /** An `elected` member is the group's Raft leader, but not PD's leader. */
-export function memberRole({ pd: { group } }: Pick<Seen, 'pd'>, member: NodeId): MemberRole {
+export function memberRole({ pd: { group } }: Pick<PdWorld, 'pd'>, member: NodeId): MemberRole {
   if (group.leader === member) return 'leader';
   const role = group.roles[member]?.role ?? 'Follower';
   return role === 'Leader' ? 'elected' : role === 'Follower' ? 'follower' : 'candidate';

@@ -2,7 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
-import { storesOf } from './questions.ts';
+import { storesOf } from './selectors.ts';
 import { cutFrom } from './reach.ts';
 import { nameIn } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';

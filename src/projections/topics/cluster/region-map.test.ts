@@ -10,7 +10,7 @@ import type { HandJournal } from '../../../testing/fixtures/hand-journal.ts';
 import { alarmsOf } from '../status/alarms.ts';
 import { groupsOf, mapRegions, reachesMajority, holdsMajority } from './region-map.ts';
 import { isJoint } from '../../state/membership.ts';
-import { membersIn } from './questions.ts';
+import { membersIn } from './selectors.ts';
 import { own, ownEntry } from '../../state/copy-on-write.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';
 

@@ -9,7 +9,7 @@ import { storeNode, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import { decodeBytes, RAW_PREFIX, TXN_PREFIX } from '../../../tikv/mvcc/key.ts';
 import { keyOfBound } from '../../../tikv/raftstore/key-space.ts';
 import { regionHolds, type Region } from '../../../tikv/raftstore/region.ts';
-import { canDecide, isAlive, storesOf } from './questions.ts';
+import { canDecide, isAlive, storesOf } from './selectors.ts';
 import { canTalk } from './reach.ts';
 import { canServe } from './store-status.ts';
 import { linkKey, type StableWorld } from '../../state/world.ts';
@@ -25,13 +25,13 @@ export interface MappedRegion {
   readonly voters: readonly NodeId[];
 }
 
-const known = new WeakMap<Region, MappedRegion>();
+const cache = new WeakMap<Region, MappedRegion>();
 
 /** Returns a Region together with the values derived from its metadata. */
 export function mapped(region: Region): MappedRegion {
-  const old = known.get(region);
+  const old = cache.get(region);
   if (old !== undefined) return old;
-  const made = {
+  const result = {
     id: region.id,
     region,
     from: region.startKey === '' ? null : keyText(region.startKey),
@@ -41,8 +41,8 @@ export function mapped(region: Region): MappedRegion {
       .filter(({ role }) => role !== 'Learner')
       .map(({ storeId }) => storeNode(storeId)),
   };
-  known.set(region, made);
-  return made;
+  cache.set(region, result);
+  return result;
 }
 
 /** Formats a Region's bound as a user key, decoded and without its key space prefix. */
@@ -74,9 +74,10 @@ const maps = new WeakMap<
 /** Returns the Regions sorted by start key. */
 export function mapRegions(world: StableWorld): readonly MappedRegion[] {
   const described = Object.values(world.regions).map(({ region }) => region);
-  const kept = maps.get(world);
-  const sameLength = kept?.described.length === described.length;
-  if (sameLength && described.every((region, i) => region === kept.described[i])) return kept.map;
+  const cached = maps.get(world);
+  const sameLength = cached?.described.length === described.length;
+  if (sameLength && described.every((region, i) => region === cached.described[i]))
+    return cached.map;
   const map = described.toSorted(byStartKey).map(mapped);
   maps.set(world, { described, map });
   return map;

@@ -22,7 +22,7 @@ export function peerName(world: World, region: RegionId, peer: PeerId): string {
 }
 
 /** Describes the range, as in `d to h`, with `−∞` and `+∞` at the ends of the key space. */
-export const rangeWords = (region: Region): string => endsWords(mapped(region));
+export const regionRangeWords = (region: Region): string => endsWords(mapped(region));
 
 function endsWords({ from, to }: Pick<MappedRegion, 'from' | 'to'>): string {
   return t('{from} to {to}', { from: from ?? '−∞', to: to ?? '+∞' });

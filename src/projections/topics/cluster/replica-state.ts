@@ -48,10 +48,10 @@ export function stateIn(
 export const isLeading = (state: ReplicaState | undefined): boolean =>
   state === 'leader' || state === 'transferring';
 
-export type ReadWay = 'stale' | 'local' | 'confirmed' | 'follower' | 'learner';
+export type ReadMethod = 'stale' | 'local' | 'confirmed' | 'follower' | 'learner';
 
 /** Returns how a store established that it could serve a read. */
-export function readWay(path: ServedPath, state: ReplicaState): ReadWay {
+export function readMethodOf(path: ServedPath, state: ReplicaState): ReadMethod {
   if (path === 'stale' || path === 'local') return path;
   if (path === 'read-index' || isLeading(state)) return 'confirmed';
   return state === 'learner' ? state : 'follower';

@@ -2,7 +2,7 @@
 
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { StableWorld } from '../../state/world.ts';
-import { storesOf } from './questions.ts';
+import { storesOf } from './selectors.ts';
 import { canTalk } from './reach.ts';
 
 /** If several things are wrong with a store, the first in this list is its status. */

@@ -1,14 +1,14 @@
 // Describes zones and the latencies between them.
 
 import { paragraph, t } from '../../../language/translate.ts';
-import type { Timing } from '../../../sim/geography.ts';
+import type { LinkTiming } from '../../../sim/geography.ts';
 import { duration, namesIn } from '../../state/format.ts';
 import { defaultTiming, type World } from '../../state/world.ts';
 import { nodesIn, zoneNames } from './zone.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { advice } from '../wording/advice.ts';
 
-export const timingWords = ({ latency, jitter }: Timing): string =>
+export const timingWords = ({ latency, jitter }: LinkTiming): string =>
   jitter === 0 ? duration(latency) : `${duration(latency)} ± ${duration(jitter)}`;
 
 export function zonePair(a: string, b: string | null): string {

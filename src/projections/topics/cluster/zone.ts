@@ -1,6 +1,6 @@
 // Looks up the zones that nodes are in, and the latency between zones.
 
-import { zoneIn, zoneTiming, spans, type Timing } from '../../../sim/geography.ts';
+import { zoneIn, zoneTiming, spans, type LinkTiming } from '../../../sim/geography.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { defaultTiming, type StableWorld } from '../../state/world.ts';
 import type { LinkState } from '../../state/cluster.ts';
@@ -16,11 +16,11 @@ export const zoneNames = (world: StableWorld): string[] => [
   ...new Set(Object.keys(world.nodes).flatMap((node) => zoneOf(world, node) ?? [])),
 ];
 
-export const timingBetween = (world: StableWorld, a: string | null, b: string | null): Timing =>
+export const timingBetween = (world: StableWorld, a: string | null, b: string | null): LinkTiming =>
   zoneTiming(world.geography, a, b) ?? defaultTiming(world);
 
 /** No message on a healthy link takes longer than this. */
-export function longestWay(world: StableWorld): Micros {
+export function maxLatency(world: StableWorld): Micros {
   const zones = zoneNames(world);
   const timings = zones.flatMap((a) => [...zones, null].map((b) => timingBetween(world, a, b)));
   return Math.max(

@@ -6,9 +6,9 @@ import type { ClientRequest } from '../../../tikv/client/request.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { nodeName } from '../../state/format.ts';
 import { requestWords, loadName, loadWords } from '../clients/request-words.ts';
-import { type CommandIcon, type WhatIfWords, LINE_ONLY, type WordsTable } from './table.ts';
+import { type CommandIcon, type WhatIfWords, LINE_ONLY, type WordsTable } from './words-table.ts';
 
-export const clients: WordsTable<ClientsCommand['type']> = {
+export const clientCommands: WordsTable<ClientsCommand['type']> = {
   // The client's own events report these two commands.
   request: {
     line: null,

@@ -13,13 +13,13 @@ import { linksAmong } from '../../../sim/commands/fault.ts';
 import { hasCuts } from '../cluster/reach.ts';
 
 /** The commands that undo a command, in order, or the reason why it is irreversible. Null if Undo ignores it. */
-type Back = readonly Command[] | Irreversible | null;
+type Undo = readonly Command[] | Irreversible | null;
 
-type Inverse<C> = (command: C, world: World) => Back;
+type Inverse<C> = (command: C, world: World) => Undo;
 
-const notTakenBack = (): null => null;
-const onItsWay = (): Back => ({ type: 'on-its-way' });
-const movedOn = (): Back => ({ type: 'moved-on' });
+const noUndo = (): null => null;
+const onItsWay = (): Undo => ({ type: 'on-its-way' });
+const movedOn = (): Undo => ({ type: 'moved-on' });
 
 const INVERSES: {
   readonly [Type in Command['type']]: Inverse<Extract<Command, { readonly type: Type }>>;
@@ -32,7 +32,7 @@ const INVERSES: {
   pause: ({ node }) => [{ type: 'resume', node }],
   resume: ({ node }) => [{ type: 'pause', node }],
   destroy: ({ node }) => ({ type: 'disk-gone', node }),
-  join: notTakenBack,
+  join: noUndo,
   label: ({ type, node }, { geography }) => [{ type, node, labels: geography.labels[node] ?? [] }],
   disk: (command, { nodes: known }) => {
     const node = known[command.node];
@@ -44,8 +44,8 @@ const INVERSES: {
     const { offset, ppm } = node.clock;
     return [{ ...command, offset, ppm }];
   },
-  'power-cut': notTakenBack,
-  crash: notTakenBack,
+  'power-cut': noUndo,
+  crash: noUndo,
 
   partition: reopening,
   isolate: (command, world) => reopening(command, world, command.node),
@@ -57,7 +57,7 @@ const INVERSES: {
   lag: ({ node }, world) =>
     Object.keys(world.nodes)
       .filter((other) => other !== node)
-      .flatMap((other) => [asItWas(world, node, other), asItWas(world, other, node)]),
+      .flatMap((other) => [restoreLink(world, node, other), restoreLink(world, other, node)]),
   loss: resetting,
   cut: reopening,
   mend: cuttingAgain,
@@ -78,9 +78,9 @@ const INVERSES: {
 
   pd: ({ request }) => (request.type === 'remove-failed-stores' ? movedOn() : null),
 
-  request: notTakenBack,
-  'continue-commit': notTakenBack,
-  outside: notTakenBack,
+  request: noUndo,
+  'continue-commit': noUndo,
+  outside: noUndo,
   load: ({ client, load }, world) =>
     earlierTraffic(world, client) ??
     (load.kind === 'traffic' ? [{ type: 'load-stop', client }] : null),
@@ -89,15 +89,15 @@ const INVERSES: {
   mutate: ({ type, rule, on }) => [{ type, rule, on: !on }],
   'write-rule': ({ type, rule }, world) => [{ type, rule, text: world.written[rule] ?? null }],
   'config-set': ({ type, name }, world) => [{ type, name, value: world.settings[name] }],
-  reseed: notTakenBack,
-  upgrade: notTakenBack,
+  reseed: noUndo,
+  upgrade: noUndo,
 };
 
 /** `world` is the state before the command. The compiler cannot tell that each entry matches its own command type. */
 export const inverseOf: Inverse<Command> = (command, world) =>
   (INVERSES[command.type] as Inverse<Command>)(command, world);
 
-function earlierTraffic({ clients }: World, client: NodeId): Back {
+function earlierTraffic({ clients }: World, client: NodeId): Undo {
   const load = clients[client]?.load?.load;
   return load?.kind === 'traffic' ? [{ type: 'load', client, load }] : null;
 }
@@ -125,13 +125,13 @@ function cuttingAgain(command: Command, world: World): Command[] {
 }
 
 function resetting(command: Command, world: World): Command[] {
-  return linksOf(command, world).map(({ from, to }) => asItWas(world, from, to));
+  return linksOf(command, world).map(({ from, to }) => restoreLink(world, from, to));
 }
 
-function asItWas(world: World, from: NodeId, to: NodeId): Command {
+function restoreLink(world: World, from: NodeId, to: NodeId): Command {
   const link = world.links[linkKey(from, to)];
   const { latency = 0, jitter = 0, lossPerMillion = 0 } = link ?? {};
   const { duplicatePerMillion = 0, reorderPerMillion = 0 } = link ?? {};
-  const faithful = { lossPerMillion, duplicatePerMillion, reorderPerMillion };
-  return { type: 'link', from, to, latency, jitter, ...faithful };
+  const reliability = { lossPerMillion, duplicatePerMillion, reorderPerMillion };
+  return { type: 'link', from, to, latency, jitter, ...reliability };
 }

@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { plainSpaces } from '../../../testing/harness/drivers/why-of.ts';
-import { commandLine, commandMark, commandText } from './all.ts';
-import { givenEarlier } from './given.ts';
-import { mendAll } from '../network/broken.ts';
+import { commandLine, commandMark, commandText } from './command-words.ts';
+import { issuedEarlier } from './issued-command.ts';
+import { repairAll } from '../network/active-faults.ts';
 
 /** Runs the lines, optionally repairs everything, and describes the last command. */
 async function lastOf(lines: string[], repairs = false) {
   const lab = await labOf();
   await runAll(lab, lines);
-  if (repairs) for (const command of mendAll(lab.world)) await lab.give(command);
+  if (repairs) for (const command of repairAll(lab.world)) await lab.give(command);
   const item = lab.world.history.findLast((each) => each.type === 'single');
   if (item?.single.type !== 'command') throw new Error('No command was given.');
   const { given } = item.single;
-  expect(givenEarlier(lab.world, { at: item.at, command: given.command }).restoresLinks).toBe(
+  expect(issuedEarlier(lab.world, { at: item.at, command: given.command }).restoresLinks).toBe(
     given.restoresLinks,
   );
   return {

@@ -1,20 +1,26 @@
 // The event list lines and short labels for the commands that act on links and in-flight messages.
 
-import { rich, t, type Part } from '../../../language/translate.ts';
+import { rich, t, type TextPart } from '../../../language/translate.ts';
 import type { LinkPattern } from '../../../sim/commands/fault.ts';
 import type { NetworkCommand } from '../../../sim/commands/network.ts';
 import type { RecordId } from '../../../sim/record.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { duration, listed, nameIn, namesIn, percent, type WithPds } from '../../state/format.ts';
 import { messageLabel } from '../network/message-label.ts';
-import { linkName, type CommandLine, LINE_ONLY, type Telling, type WordsTable } from './table.ts';
+import {
+  linkName,
+  type CommandLine,
+  LINE_ONLY,
+  type LineFacts,
+  type WordsTable,
+} from './words-table.ts';
 import { timingWords, zonePair } from '../cluster/zone-words.ts';
 
-export const network: WordsTable<NetworkCommand['type']> = {
+export const networkCommands: WordsTable<NetworkCommand['type']> = {
   partition: {
-    line: ({ groups, oneWay }, told) => {
-      const { actor } = told;
-      const sides = groups.map((group) => namesIn(told, group));
+    line: ({ groups, oneWay }, facts) => {
+      const { actor } = facts;
+      const sides = groups.map((group) => namesIn(facts, group));
       const [first = '', ...others] = sides;
       if (!oneWay && groups.length === 2 && groups.flat().length === 2) {
         const ends = listed(sides);
@@ -33,11 +39,11 @@ export const network: WordsTable<NetworkCommand['type']> = {
     mark: ({ groups }, world) =>
       t('cut {sides}', { sides: groups.map((group) => namesIn(world, group)).join(' | ') }),
     icon: 'cut',
-    clause: ({ groups, oneWay }, told) => {
+    clause: ({ groups, oneWay }, facts) => {
       if (groups.length > 2) return null;
       const sides = oneWay ? groups : groups.toSorted((a, b) => a.length - b.length);
-      const [nodes = '', others = ''] = sides.map((side) => namesIn(told, side));
-      return t('{actor} cut {nodes} off from {others}', { actor: told.actor, nodes, others });
+      const [nodes = '', others = ''] = sides.map((side) => namesIn(facts, side));
+      return t('{actor} cut {nodes} off from {others}', { actor: facts.actor, nodes, others });
     },
     button: () => t('Split the network'),
     whatIf: null,
@@ -67,20 +73,23 @@ export const network: WordsTable<NetworkCommand['type']> = {
     whatIf: null,
   },
   latency: {
-    line: ({ a, b, latency, jitter }, told) => {
-      if (told.restoresLinks)
+    line: ({ a, b, latency, jitter }, facts) => {
+      if (facts.restoresLinks)
         return rich(
           '<strong>{actor} restored the latency between {nodes}</strong> to its normal {latency}',
-          { actor: told.actor, nodes: namesIn(told, [a, b]), latency: duration(latency) },
+          { actor: facts.actor, nodes: namesIn(facts, [a, b]), latency: duration(latency) },
         );
-      const deed = t('{actor} set the latency between {nodes} to {latency}', {
-        actor: told.actor,
-        nodes: namesIn(told, [a, b]),
+      const clause = t('{actor} set the latency between {nodes} to {latency}', {
+        actor: facts.actor,
+        nodes: namesIn(facts, [a, b]),
         latency: duration(latency),
       });
       return jitter === 0
-        ? rich('<strong>{deed}</strong>', { deed })
-        : rich('<strong>{deed}</strong>, ± {jitter}', { deed, jitter: duration(jitter) });
+        ? rich('<strong>{action}</strong>', { action: clause })
+        : rich('<strong>{action}</strong>, ± {jitter}', {
+            action: clause,
+            jitter: duration(jitter),
+          });
     },
     mark: ({ a, b }, world) =>
       world.restoresLinks
@@ -126,9 +135,9 @@ export const network: WordsTable<NetworkCommand['type']> = {
     ...LINE_ONLY,
   },
   loss: {
-    line: ({ a, b, perMillion }, told) => {
-      const { actor } = told;
-      const nodes = namesIn(told, [a, b]);
+    line: ({ a, b, perMillion }, facts) => {
+      const { actor } = facts;
+      const nodes = namesIn(facts, [a, b]);
       return perMillion === 0
         ? rich('<strong>{actor} made the link between {nodes} reliable again</strong>', {
             actor,
@@ -148,11 +157,11 @@ export const network: WordsTable<NetworkCommand['type']> = {
       rich('<strong>{actor} cut the link {link}</strong>', { actor, link }),
     mark: (_, { link }) => t('cut {link}', { link }),
     icon: 'cut',
-    clause: ({ from, to }, told) =>
+    clause: ({ from, to }, facts) =>
       t('{actor} cut the link from {from} to {to}', {
-        actor: told.actor,
-        from: nameIn(told, from),
-        to: nameIn(told, to),
+        actor: facts.actor,
+        from: nameIn(facts, from),
+        to: nameIn(facts, to),
       }),
     button: null,
     whatIf: null,
@@ -192,8 +201,8 @@ export const network: WordsTable<NetworkCommand['type']> = {
     ...LINE_ONLY,
   },
   drop: {
-    line: ({ message: sent }, told) =>
-      messageLine(sent, told, (actor, message) =>
+    line: ({ message: sent }, facts) =>
+      messageLine(sent, facts, (actor, message) =>
         t('{actor} dropped {message}', { actor, message }),
       ),
     mark: () => t('drop'),
@@ -203,22 +212,22 @@ export const network: WordsTable<NetworkCommand['type']> = {
     whatIf: null,
   },
   'drop-kind': {
-    line: (command, told) => {
-      const { actor } = told;
+    line: (command, facts) => {
+      const { actor } = facts;
       const { kind } = command;
-      const deed =
+      const clause =
         kind === null
           ? t('{actor} dropped any message on its way', { actor })
           : t('{actor} dropped any {kind} on its way', { actor, kind });
-      return withEnds(deed, command, told);
+      return withEnds(clause, command, facts);
     },
     mark: ({ kind }) => (kind === null ? t('drop all') : t('drop {kind}', { kind })),
     icon: null,
     ...LINE_ONLY,
   },
   duplicate: {
-    line: ({ message: sent }, told) =>
-      messageLine(sent, told, (actor, message) =>
+    line: ({ message: sent }, facts) =>
+      messageLine(sent, facts, (actor, message) =>
         t('{actor} duplicated {message}', { actor, message }),
       ),
     mark: () => t('duplicate'),
@@ -226,9 +235,9 @@ export const network: WordsTable<NetworkCommand['type']> = {
     ...LINE_ONLY,
   },
   delay: {
-    line: ({ message: sent, by }, told) =>
-      messageLine(sent, told, (actor, message) =>
-        told.flight === null
+    line: ({ message: sent, by }, facts) =>
+      messageLine(sent, facts, (actor, message) =>
+        facts.flight === null
           ? t('{actor} delayed {message}', { actor, message })
           : t('{actor} delayed {message} by {delay}', { actor, message, delay: duration(by) }),
       ),
@@ -237,8 +246,8 @@ export const network: WordsTable<NetworkCommand['type']> = {
     ...LINE_ONLY,
   },
   deliver: {
-    line: ({ message: sent }, told) =>
-      messageLine(sent, told, (actor, message) =>
+    line: ({ message: sent }, facts) =>
+      messageLine(sent, facts, (actor, message) =>
         t('{actor} delivered {message}', { actor, message }),
       ),
     mark: () => t('deliver'),
@@ -246,8 +255,8 @@ export const network: WordsTable<NetworkCommand['type']> = {
     ...LINE_ONLY,
   },
   hold: {
-    line: ({ message: sent }, told) =>
-      messageLine(sent, told, (actor, message) =>
+    line: ({ message: sent }, facts) =>
+      messageLine(sent, facts, (actor, message) =>
         t('{actor} held back {message}', { actor, message }),
       ),
     mark: () => t('hold'),
@@ -255,30 +264,30 @@ export const network: WordsTable<NetworkCommand['type']> = {
     ...LINE_ONLY,
   },
   'hold-kind': {
-    line: (command, told) => {
+    line: (command, facts) => {
       const messages = command.kind ?? t('every message');
-      const deed = t('{actor} started to hold back {messages}', { actor: told.actor, messages });
-      return withEnds(deed, command, told);
+      const clause = t('{actor} started to hold back {messages}', { actor: facts.actor, messages });
+      return withEnds(clause, command, facts);
     },
     mark: ({ kind }) => (kind === null ? t('hold all') : t('hold {kind}', { kind })),
     icon: null,
     ...LINE_ONLY,
   },
   'release-kind': {
-    line: (command, told) => {
+    line: (command, facts) => {
       const messages = command.kind ?? t('every message');
-      const deed = t('{actor} released {messages}', { actor: told.actor, messages });
-      return withEnds(deed, command, told);
+      const clause = t('{actor} released {messages}', { actor: facts.actor, messages });
+      return withEnds(clause, command, facts);
     },
     mark: () => t('release'),
     icon: null,
     ...LINE_ONLY,
   },
   release: {
-    line: ({ message: sent }, told) =>
+    line: ({ message: sent }, facts) =>
       sent === null
-        ? rich('<strong>{actor} released every held message</strong>', { actor: told.actor })
-        : messageLine(sent, told, (actor, message) =>
+        ? rich('<strong>{actor} released every held message</strong>', { actor: facts.actor })
+        : messageLine(sent, facts, (actor, message) =>
             t('{actor} released {message}', { actor, message }),
           ),
     mark: () => t('release'),
@@ -291,33 +300,33 @@ const bothWays = (world: WithPds, a: NodeId, b: NodeId): string =>
   `${nameIn(world, a)}–${nameIn(world, b)}`;
 
 /** Adds the sender and the receiver, if the command names them, to a clause such as `You released every message`. */
-function withEnds(deed: string, ends: LinkPattern, world: WithPds): Part[] {
+function withEnds(clause: string, ends: LinkPattern, world: WithPds): TextPart[] {
   const from = ends.from && nameIn(world, ends.from);
   const to = ends.to && nameIn(world, ends.to);
   if (from === null)
     return to === null
-      ? rich('<strong>{deed}</strong>', { deed })
-      : rich('<strong>{deed}</strong> to {to}', { deed, to });
+      ? rich('<strong>{action}</strong>', { action: clause })
+      : rich('<strong>{action}</strong> to {to}', { action: clause, to });
   return to === null
-    ? rich('<strong>{deed}</strong> from {from}', { deed, from })
-    : rich('<strong>{deed}</strong> from {from} to {to}', { deed, from, to });
+    ? rich('<strong>{action}</strong> from {from}', { action: clause, from })
+    : rich('<strong>{action}</strong> from {from} to {to}', { action: clause, from, to });
 }
 
 function messageLine(
   sent: RecordId,
-  told: Telling,
-  deedOf: (actor: string, message: string) => string,
+  facts: LineFacts,
+  clauseOf: (actor: string, message: string) => string,
 ): CommandLine {
-  const { actor, flight } = told;
+  const { actor, flight } = facts;
   if (flight === null) {
-    const deed = deedOf(actor, t('a message of {node}', { node: nameIn(told, sent.node) }));
-    return { parts: rich('<strong>{deed}</strong>', { deed }), nodes: [sent.node] };
+    const clause = clauseOf(actor, t('a message of {node}', { node: nameIn(facts, sent.node) }));
+    return { parts: rich('<strong>{action}</strong>', { action: clause }), nodes: [sent.node] };
   }
   const { from, to, message } = flight;
-  const parts = rich('<strong>{deed}</strong>: {label}, {link}', {
-    deed: deedOf(actor, t('a message')),
+  const parts = rich('<strong>{action}</strong>: {label}, {link}', {
+    action: clauseOf(actor, t('a message')),
     label: messageLabel(message),
-    link: linkName(told, from, to),
+    link: linkName(facts, from, to),
   });
   return { parts, nodes: [from, to] };
 }

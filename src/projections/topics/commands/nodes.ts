@@ -1,18 +1,24 @@
 // The event list lines and short labels for the commands that act on nodes, disks and clocks, including the power cuts
 // and crashes that a host reports.
 
-import { rich, t, type Part } from '../../../language/translate.ts';
+import { rich, t, type TextPart } from '../../../language/translate.ts';
 import type { NodesCommand } from '../../../sim/commands/nodes.ts';
 import { commitMoment } from '../transactions/commit-step-words.ts';
 import { duration, nameIn } from '../../state/format.ts';
 import { labelsWords } from './labels.ts';
-import { boldText, type CommandOf, LINE_ONLY, type Telling, type WordsTable } from './table.ts';
+import {
+  boldText,
+  type CommandOf,
+  LINE_ONLY,
+  type LineFacts,
+  type WordsTable,
+} from './words-table.ts';
 import { textOfParts } from '../wording/line.ts';
 
-export const nodes: WordsTable<NodesCommand['type']> = {
+export const nodeCommands: WordsTable<NodesCommand['type']> = {
   kill: {
     line: (_, { actor, node, standing }) =>
-      withStanding(t('{actor} killed {node}', { actor, node }), standing),
+      withRole(t('{actor} killed {node}', { actor, node }), standing),
     mark: (_, { node }) => t('kill {node}', { node }),
     icon: 'kill',
     clause: null,
@@ -62,7 +68,7 @@ export const nodes: WordsTable<NodesCommand['type']> = {
   },
   pause: {
     line: (_, { actor, node, standing }) =>
-      withStanding(t('{actor} paused {node}', { actor, node }), standing),
+      withRole(t('{actor} paused {node}', { actor, node }), standing),
     mark: (_, { node }) => t('pause {node}', { node }),
     icon: 'freeze',
     clause: null,
@@ -87,7 +93,7 @@ export const nodes: WordsTable<NodesCommand['type']> = {
   },
   destroy: {
     line: (_, { actor, node, standing }) => {
-      const sentence = withStanding(t('{actor} destroyed {node}', { actor, node }), standing);
+      const sentence = withRole(t('{actor} destroyed {node}', { actor, node }), standing);
       return rich('{sentence}. Its disk is gone', { sentence });
     },
     mark: (_, { node }) => t('destroy {node}', { node }),
@@ -132,8 +138,8 @@ export const nodes: WordsTable<NodesCommand['type']> = {
     line: diskLine,
     mark: (_, { node }) => t('disk {node}', { node }),
     icon: null,
-    clause: (command, told) => {
-      const parts = diskLine(command, told);
+    clause: (command, facts) => {
+      const parts = diskLine(command, facts);
       return command.fault.type === 'slow' ? textOfParts(parts) : boldText(parts);
     },
     button: ({ node }, world) => t('Change {name}’s disk', { name: nameIn(world, node) }),
@@ -174,25 +180,25 @@ export const nodes: WordsTable<NodesCommand['type']> = {
 };
 
 /** Adds what the node was doing to a clause such as `You killed S1`. */
-function withStanding(deed: string, standing: Telling['standing']): Part[] {
+function withRole(clause: string, standing: LineFacts['standing']): TextPart[] {
   switch (standing?.type) {
     case undefined:
-      return rich('<strong>{deed}</strong>', { deed });
+      return rich('<strong>{action}</strong>', { action: clause });
     case 'leader':
-      return rich('<strong>{deed}</strong>, the leader of term {term}', {
-        deed,
+      return rich('<strong>{action}</strong>, the leader of term {term}', {
+        action: clause,
         term: standing.term,
       });
     case 'pd-leader':
-      return rich('<strong>{deed}</strong>, PD’s leader', { deed });
+      return rich('<strong>{action}</strong>, PD’s leader', { action: clause });
     case 'paused':
-      return rich('<strong>{deed}</strong>, which was paused', { deed });
+      return rich('<strong>{action}</strong>, which was paused', { action: clause });
     case 'candidate':
-      return rich('<strong>{deed}</strong>, which was asking for votes', { deed });
+      return rich('<strong>{action}</strong>, which was asking for votes', { action: clause });
   }
 }
 
-function skewParts(command: CommandOf<'skew'>, { actor, node }: Telling): Part[] {
+function skewParts(command: CommandOf<'skew'>, { actor, node }: LineFacts): TextPart[] {
   const offset = duration(Math.abs(command.offset));
   const isBehind = command.offset < 0;
   if (command.ppm === 0)
@@ -206,15 +212,15 @@ function skewParts(command: CommandOf<'skew'>, { actor, node }: Telling): Part[]
   );
 }
 
-function diskLine({ fault: given }: CommandOf<'disk'>, { actor, node }: Telling): Part[] {
-  switch (given.type) {
+function diskLine({ fault: diskFault }: CommandOf<'disk'>, { actor, node }: LineFacts): TextPart[] {
+  switch (diskFault.type) {
     case 'none':
       return rich('<strong>{actor} repaired the disk of {node}</strong>', { actor, node });
     case 'slow':
       return rich('<strong>{actor} slowed down the disk of {node}</strong> by {delay}', {
         actor,
         node,
-        delay: duration(given.by),
+        delay: duration(diskFault.by),
       });
     case 'stuck':
       return rich('<strong>{actor} blocked the disk of {node}</strong>: writes never finish', {

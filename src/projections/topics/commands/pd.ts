@@ -2,15 +2,15 @@
 
 import { printable } from '../../../base/printable.ts';
 import { rich, t } from '../../../language/translate.ts';
-import type { AskPd } from '../../../sim/commands/pd.ts';
+import type { PdRequestCommand } from '../../../sim/commands/pd.ts';
 import { storeNode, type StoreId } from '../../../tikv/ids.ts';
 import type { PdCommand } from '../../../tikv/pd/command.ts';
 import { duration, listed, nodeName } from '../../state/format.ts';
 import { ruleGroupWords } from '../pd/rule-group-words.ts';
 import { labelsWords } from './labels.ts';
-import { type CommandIcon, type WordsTable } from './table.ts';
+import { type CommandIcon, type WordsTable } from './words-table.ts';
 
-export const pd: WordsTable<AskPd['type']> = {
+export const pdCommands: WordsTable<PdRequestCommand['type']> = {
   pd: {
     line: ({ request }, { actor, pd: member }) => {
       const { operation, stores = [] } = wordsOf(request);

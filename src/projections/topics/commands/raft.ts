@@ -3,14 +3,14 @@
 import { byType, type ByType } from '../../../base/by-type.ts';
 import { printable } from '../../../base/printable.ts';
 import { rich, t } from '../../../language/translate.ts';
-import type { RaftCommand } from '../../../sim/commands/raft.ts';
+import type { ReplicaCommand } from '../../../sim/commands/raft.ts';
 import { storeNode } from '../../../tikv/ids.ts';
-import type { AdminRequest, WantedChange } from '../../../tikv/raftstore/admin-command.ts';
+import type { AdminRequest, RequestedChange } from '../../../tikv/raftstore/admin-command.ts';
 import { keyOfBound } from '../../../tikv/raftstore/key-space.ts';
 import { listed, nodeName, nodeNames } from '../../state/format.ts';
-import { LINE_ONLY, type WordsTable } from './table.ts';
+import { LINE_ONLY, type WordsTable } from './words-table.ts';
 
-export const raft: WordsTable<RaftCommand['type']> = {
+export const raftCommands: WordsTable<ReplicaCommand['type']> = {
   campaign: {
     line: ({ node }, { actor }) =>
       rich('<strong>{actor} made {store} start an election</strong>', {
@@ -94,7 +94,7 @@ const MARKS: ByType<AdminRequest, string> = {
       : changes.map((each) => CHANGE_MARKS[each.do](storeName(each.store))).join(' '),
 };
 
-type ChangeTable = Readonly<Record<WantedChange['do'], (store: string) => string>>;
+type ChangeTable = Readonly<Record<RequestedChange['do'], (store: string) => string>>;
 
 const addVoter = (store: string): string => t('add {store} as a voter', { store });
 

@@ -1,24 +1,26 @@
 // Explains why the simulation refused a command or a replay. The compiler requires an entry for every kind of refusal.
 
 import { paragraph, t } from '../../../language/translate.ts';
-import type { Refusal, Task } from '../../../sim/commands/refusal.ts';
+import type { CommandRefusal, NodeTask } from '../../../sim/commands/refusal.ts';
 import type { RecordId } from '../../../sim/record-id.ts';
-import type { Misfit } from '../../../sim/replay.ts';
+import type { ReplayMismatch } from '../../../sim/replay.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { series } from '../../state/format.ts';
 import { mistakeWords } from '../wording/expression-mistake-words.ts';
-import { asSentence, withoutStop } from '../wording/line.ts';
+import { asSentence, withoutPeriod } from '../wording/line.ts';
 import { advice } from '../wording/advice.ts';
 
 /** One sentence says what is wrong. The advice is for someone who typed the command. */
 type Words = readonly [problem: string, advice?: string | null];
 
 type Table = {
-  readonly [Kind in Refusal['kind']]: (refusal: Refusal & { readonly kind: Kind }) => Words;
+  readonly [Kind in CommandRefusal['kind']]: (
+    refusal: CommandRefusal & { readonly kind: Kind },
+  ) => Words;
 };
 
 /** Each task is an infinitive phrase. */
-const TASKS: Readonly<Record<Task, () => string>> = {
+const TASKS: Readonly<Record<NodeTask, () => string>> = {
   commit: () => t('commit anything'),
   request: () => t('ask for anything'),
   'pass-on': () => t('pass on a request'),
@@ -75,7 +77,7 @@ const WORDS: Table = {
     t('A majority of its members elects one within seconds: {line}', { line: WAIT_FOR_PD }),
   ],
   'host-died': ({ node, error }) => [
-    asSentence(withoutStop(error)),
+    asSentence(withoutPeriod(error)),
     t('This counts as a power loss of {node}.', { node: nameOf(node) }),
   ],
 
@@ -240,7 +242,7 @@ function noPowerWords({
   node,
   isDestroyed,
   fault,
-}: Refusal & { readonly kind: 'no-power' }): Words {
+}: CommandRefusal & { readonly kind: 'no-power' }): Words {
   const name = nameOf(node);
   const problem =
     fault === 'kill'
@@ -256,25 +258,25 @@ function noPowerWords({
 }
 
 /** The compiler cannot tell from a lookup that each entry matches its own kind. */
-const wordsFor = (refusal: Refusal): Words =>
-  (WORDS[refusal.kind] as (refusal: Refusal) => Words)(refusal);
+const wordsFor = (refusal: CommandRefusal): Words =>
+  (WORDS[refusal.kind] as (refusal: CommandRefusal) => Words)(refusal);
 
 /** Says what is wrong with a command, and what to do instead. */
-export function refusalWords(refusal: Refusal): string {
+export function refusalWords(refusal: CommandRefusal): string {
   const [problem, remedy = null] = wordsFor(refusal);
   return paragraph([problem, remedy]);
 }
 
 /** Says only what is wrong, for a command that nobody typed. */
-export const refusalWithoutAdvice = (refusal: Refusal): string => wordsFor(refusal)[0];
+export const refusalWithoutAdvice = (refusal: CommandRefusal): string => wordsFor(refusal)[0];
 
 /** Says why a recording does not replay. */
-export function misfitWords(misfit: Misfit): string {
-  switch (misfit.kind) {
+export function mismatchWords(mismatch: ReplayMismatch): string {
+  switch (mismatch.kind) {
     case 'differs-before-command':
       return t(
         'The recording does not match what happens before command {number} ({type}). It was edited, or made by another version of Loom.',
-        { number: misfit.number, type: misfit.type },
+        { number: mismatch.number, type: mismatch.type },
       );
     case 'differs-before-end':
       return t(
@@ -282,16 +284,16 @@ export function misfitWords(misfit: Misfit): string {
       );
     case 'command-refused':
       return t('Command {number} ({type}) is not possible at that moment: {reason}', {
-        number: misfit.number,
-        type: misfit.type,
-        reason: refusalWords(misfit.refusal),
+        number: mismatch.number,
+        type: mismatch.type,
+        reason: refusalWords(mismatch.refusal),
       });
     case 'history-differs':
       return t('This history does not replay as it was recorded. Save it as a file and open that.');
     case 'engine-failed':
       return t(
         'Loom cannot replay this recording: {error}. It was edited, or made by another version of Loom.',
-        { error: misfit.error },
+        { error: mismatch.error },
       );
   }
 }

@@ -1,20 +1,20 @@
 // The event list lines and short labels for the commands that change settings or the seed, or deliberately break rules.
 
-import { rich, t, type Part } from '../../../language/translate.ts';
+import { rich, t, type TextPart } from '../../../language/translate.ts';
 import type { SettingsCommand } from '../../../sim/commands/settings.ts';
-import { withoutStop } from '../wording/line.ts';
+import { withoutPeriod } from '../wording/line.ts';
 import { brokenName, brokenWords } from '../rules/mutation-words.ts';
-import { secretRuleWords } from '../wording/voice.ts';
-import { LINE_ONLY, type Telling, type WordsTable } from './table.ts';
+import { secretRuleWords } from '../wording/perspective.ts';
+import { LINE_ONLY, type LineFacts, type WordsTable } from './words-table.ts';
 import { SETTINGS, type SettingName } from '../../../tikv/config.ts';
 import { commas, duration } from '../../state/format.ts';
 
-export const settings: WordsTable<SettingsCommand['type']> = {
+export const settingCommands: WordsTable<SettingsCommand['type']> = {
   mutate: {
-    line: ({ rule, on }, told) =>
+    line: ({ rule, on }, facts) =>
       on
-        ? brokenParts(rule, told)
-        : rich('<strong>{actor} restored a rule</strong> on every node', { actor: told.actor }),
+        ? brokenParts(rule, facts)
+        : rich('<strong>{actor} restored a rule</strong> on every node', { actor: facts.actor }),
     mark: ({ on }) => (on ? t('break a rule') : t('restore a rule')),
     icon: null,
     clause: ({ rule, on }, { actor, isRuleSecret }) =>
@@ -89,9 +89,9 @@ export const settings: WordsTable<SettingsCommand['type']> = {
   },
 };
 
-function brokenParts(rule: string, { actor, isRuleSecret }: Telling): Part[] {
-  if (isRuleSecret) return [{ text: withoutStop(secretRuleWords()), tone: 'strong' }];
-  const consequence = withoutStop(brokenWords(rule));
+function brokenParts(rule: string, { actor, isRuleSecret }: LineFacts): TextPart[] {
+  if (isRuleSecret) return [{ text: withoutPeriod(secretRuleWords()), tone: 'strong' }];
+  const consequence = withoutPeriod(brokenWords(rule));
   return consequence === ''
     ? rich('<strong>{actor} broke a rule</strong> on every node', { actor })
     : rich('<strong>{actor} broke a rule</strong> on every node. {consequence}', {

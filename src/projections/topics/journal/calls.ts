@@ -3,38 +3,38 @@
 import { sameId } from '../../../sim/record-id.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { PlainTxnError } from '../../../tikv/txn/error.ts';
-import { during, having, last, type Asked, type RecordOf, type Span } from './search.ts';
+import { during, having, last, type Query, type RecordOf, type Interval } from './search.ts';
 import { inputOf, recordsIn } from './inputs.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 
-export type Sent = RecordOf<'network/sent'>;
+export type SendRecord = RecordOf<'network/sent'>;
 
-export interface Call {
-  readonly sent: Sent;
+export interface RpcCall {
+  readonly sent: SendRecord;
   /** Later copies of the same request. A client resends a request to PD when it learns that PD has another leader. */
-  readonly repeats: Sent[];
+  readonly repeats: SendRecord[];
   /** The record of the reply being sent, or null if none was. A reply that was sent may still be in flight, or lost. */
-  reply: Sent | null;
+  reply: SendRecord | null;
 }
 
-export const callId = ({ event: { message } }: Sent): number | null =>
+export const callId = ({ event: { message } }: SendRecord): number | null =>
   'id' in message ? message.id : null;
 
 /** Finds the last message that the client sent with this call id, up to the time of the given record. */
-export const callSent = (asked: Asked, from: NodeId, id: number | null, { at }: JournalRecord) =>
-  last(asked, 'network/sent', at, (sent) => sent.event.from === from && callId(sent) === id);
+export const callSent = (query: Query, from: NodeId, id: number | null, { at }: JournalRecord) =>
+  last(query, 'network/sent', at, (sent) => sent.event.from === from && callId(sent) === id);
 
 /** Whether any replica can answer this call by itself, without a leader. */
-export const needsNoLeader = ({ event: { message } }: Sent): boolean =>
+export const needsNoLeader = ({ event: { message } }: SendRecord): boolean =>
   'context' in message &&
   (message.context.read === 'stale' || message.request.type === 'get-store-safe-ts');
 
 /** Returns the calls that a client began during `span`, oldest first. */
-export function callsOf(asked: Asked, client: NodeId, span: Span): Call[] {
-  const calls = new Map<number | null, Call>();
-  const isOurs = ({ event }: Sent): boolean =>
+export function callsOf(query: Query, client: NodeId, span: Interval): RpcCall[] {
+  const calls = new Map<number | null, RpcCall>();
+  const isOurs = ({ event }: SendRecord): boolean =>
     (event.from === client || event.to === client) && 'id' in event.message;
-  for (const sent of during(asked, 'network/sent', span, isOurs)) {
+  for (const sent of during(query, 'network/sent', span, isOurs)) {
     const { from, message } = sent.event;
     const call = calls.get(callId(sent));
     if (from !== client) {
@@ -48,16 +48,16 @@ export function callsOf(asked: Asked, client: NodeId, span: Span): Call[] {
 }
 
 /** Returns the record of a message's delivery or loss, or null if neither has happened by `until`. */
-export function fateOf(
-  asked: Asked,
-  sent: Sent,
+export function deliveryOf(
+  query: Query,
+  sent: SendRecord,
   until: Micros,
 ): RecordOf<'network/delivered' | 'network/lost'> | null {
   const isOurs = ({ event }: RecordOf<'network/delivered' | 'network/lost'>): boolean =>
     sameId(event.sent, sent.id);
-  const within = (span: Span) =>
-    during(asked, 'network/delivered', span, isOurs)[0] ??
-    during(asked, 'network/lost', span, isOurs)[0];
+  const within = (span: Interval) =>
+    during(query, 'network/delivered', span, isOurs)[0] ??
+    during(query, 'network/lost', span, isOurs)[0];
   // Most messages arrive or get lost at the scheduled instant, so look there before searching the whole span.
   const due = Math.min(until, sent.event.arrivesAt ?? sent.event.lostAt ?? until);
   return within({ from: due, to: due }) ?? within({ from: sent.at, to: until }) ?? null;
@@ -67,8 +67,8 @@ export function fateOf(
  * Finds the `client/routed` record of a call to a store. While a client handles one message, timer or command, it sends
  * its calls in the order in which it routed them, so the nth call belongs to the nth such record.
  */
-export function routeOf(asked: Asked, sent: Sent): RecordOf<'client/routed'> | null {
-  const input = inputOf(asked, sent);
+export function routeOf(query: Query, sent: SendRecord): RecordOf<'client/routed'> | null {
+  const input = inputOf(query, sent);
   const toStores = recordsIn(input, 'network/sent').filter(
     ({ event }) => 'context' in event.message,
   );
@@ -78,7 +78,7 @@ export function routeOf(asked: Asked, sent: Sent): RecordOf<'client/routed'> | n
 }
 
 /** Returns the name of the error if this reply rejects the whole call, and null otherwise. */
-export function refusalIn({ event: { message } }: Sent): string | null {
+export function refusalIn({ event: { message } }: SendRecord): string | null {
   if (message.type === 'kv-response' || message.type === 'txn-response')
     return message.result.ok ? null : message.result.error.type;
   if (message.type !== 'pd-response') return null;
@@ -92,7 +92,7 @@ export const isRefusal = (error: string | undefined): boolean =>
   error !== undefined && error !== 'timed-out' && error !== 'unreachable';
 
 /** Returns the per-key errors in a store's reply to a transactional request. */
-export function keyErrorsIn({ event: { message } }: Sent): readonly PlainTxnError[] {
+export function keyErrorsIn({ event: { message } }: SendRecord): readonly PlainTxnError[] {
   const response = message.type === 'txn-response' && message.result.ok && message.result.response;
   return response && response.type === 'refused' ? response.errors : [];
 }
@@ -101,18 +101,18 @@ export function keyErrorsIn({ event: { message } }: Sent): readonly PlainTxnErro
  * Whether any call of this operation was lost, was refused or ran into a lock. This includes calls that the operation
  * did not wait for, and failures that the client has not learned of yet.
  */
-export function hasFailedCall(asked: Asked, client: NodeId, op: number, span: Span): boolean {
-  const isRefused = (reply: Sent): boolean =>
+export function hasFailedCall(query: Query, client: NodeId, op: number, span: Interval): boolean {
+  const isRefused = (reply: SendRecord): boolean =>
     keyErrorsIn(reply).length > 0 ||
     refusalIn(reply) !== null ||
-    recordsIn(inputOf(asked, reply), 'mvcc/read-blocked').length > 0;
-  const hasFailed = ({ sent, reply }: Call): boolean =>
-    fateOf(asked, reply ?? sent, span.to)?.event.type === 'network/lost' ||
+    recordsIn(inputOf(query, reply), 'mvcc/read-blocked').length > 0;
+  const hasFailed = ({ sent, reply }: RpcCall): boolean =>
+    deliveryOf(query, reply ?? sent, span.to)?.event.type === 'network/lost' ||
     (reply !== null && isRefused(reply));
   return (
-    during(asked, 'client/backed-off', span, having({ op })).length > 0 ||
-    callsOf(asked, client, span).some(
-      (call) => hasFailed(call) && routeOf(asked, call.sent)?.event.op === op,
+    during(query, 'client/backed-off', span, having({ op })).length > 0 ||
+    callsOf(query, client, span).some(
+      (call) => hasFailed(call) && routeOf(query, call.sent)?.event.op === op,
     )
   );
 }

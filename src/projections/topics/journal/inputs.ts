@@ -2,17 +2,17 @@
 
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import { sameId, WORLD } from '../../../sim/record-id.ts';
-import type { Asked, RecordOf } from './search.ts';
-import { isSameInput } from './turns.ts';
+import type { Query, RecordOf } from './search.ts';
+import { isSameInput } from './queue-turns.ts';
 
 /**
  * The journal records that a node wrote while handling one input, such as a message or a timer. They all have the same
  * time and cause. If the node set a timer or started a disk write, the later records that result from it name the first
  * record of this list as their cause.
  */
-export type Input = readonly [JournalRecord, ...JournalRecord[]];
+export type InputRecords = readonly [JournalRecord, ...JournalRecord[]];
 
-export function inputOf({ records }: Asked, record: JournalRecord): Input {
+export function inputOf({ records }: Query, record: JournalRecord): InputRecords {
   const siblings = (direction: 1 | -1): JournalRecord[] => {
     const found = [];
     for (let n = record.n + direction; ; n += direction) {
@@ -29,12 +29,16 @@ export function inputOf({ records }: Asked, record: JournalRecord): Input {
 }
 
 export const recordsIn = <Type extends LoomEvent['type']>(
-  input: Input | null,
+  input: InputRecords | null,
   type: Type,
 ): RecordOf<Type>[] => (input ?? []).filter(({ event }) => event.type === type) as RecordOf<Type>[];
 
 /** Returns the record that caused this input, or null if that record is older than `since` or is no longer kept. */
-export function triggerOf({ records }: Asked, [first]: Input, since: number): JournalRecord | null {
+export function triggerOf(
+  { records }: Query,
+  [first]: InputRecords,
+  since: number,
+): JournalRecord | null {
   const { cause } = first;
   if (cause === null) return null;
   for (let n = first.n - 1; ; n--) {

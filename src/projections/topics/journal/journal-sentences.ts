@@ -3,7 +3,7 @@
 // the user's language.
 
 import { escapeControls } from '../../../base/printable.ts';
-import type { Entry, Values } from './entry.ts';
+import type { SentenceEntry, SentenceValues } from './sentence-entry.ts';
 import { PD_COMMANDS } from './pd-commands.ts';
 import { PD_REASONS } from './pd-reasons.ts';
 import { STORE_REASONS } from './store-reasons.ts';
@@ -58,7 +58,7 @@ export function readJournalSentence(sentence: string): JournalFact | null {
 export function journalWords(sentence: string): string {
   const fact = readJournalSentence(sentence);
   if (fact === null) return sentence;
-  const [, words]: Entry = JOURNAL_SENTENCES[fact.kind];
+  const [, words]: SentenceEntry = JOURNAL_SENTENCES[fact.kind];
   const values: readonly string[] = fact.values.map(escapeControls);
-  return words(values as Values, journalWords);
+  return words(values as SentenceValues, journalWords);
 }

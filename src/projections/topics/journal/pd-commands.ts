@@ -2,7 +2,7 @@
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { listed } from '../../state/format.ts';
-import { andList, type Entry } from './entry.ts';
+import { andList, type SentenceEntry } from './sentence-entry.ts';
 import { mayAdvise, advice } from '../wording/advice.ts';
 
 // Untranslated: The first text of each entry is the engine's.
@@ -299,7 +299,7 @@ export const PD_COMMANDS = {
     'No store would be left. Add one first, with join.',
     () => paragraph([t('No store would be left.'), advice('join', t('Add one first, with join.'))]),
   ],
-} satisfies Record<string, Entry>;
+} satisfies Record<string, SentenceEntry>;
 
 function tooFewStores(id: string, left: number, replicas: string): string {
   const problem = t(

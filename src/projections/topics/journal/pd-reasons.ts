@@ -2,7 +2,7 @@
 // journal-sentences.ts.
 
 import { t } from '../../../language/translate.ts';
-import { andList, type Entry } from './entry.ts';
+import { andList, type SentenceEntry } from './sentence-entry.ts';
 
 // Untranslated: The first text of each entry is the engine's.
 export const PD_REASONS = {
@@ -181,4 +181,4 @@ export const PD_REASONS = {
         region,
       }),
   ],
-} satisfies Record<string, Entry>;
+} satisfies Record<string, SentenceEntry>;

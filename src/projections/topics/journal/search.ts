@@ -22,7 +22,7 @@ interface Records {
 }
 
 /** The context of a query: the state at the moment of interest, and the records that led to that state. */
-export interface Asked {
+export interface Query {
   readonly world: World;
   readonly records: Records;
   /** The moment of interest, if it is later than the world's last record. Unfinished waits are measured up to it. */
@@ -36,17 +36,17 @@ export interface Asked {
 }
 
 /** Returns the same context with the world's time advanced to `now`. */
-export const atNow = (asked: Asked): Asked =>
-  asked.now === undefined ? asked : { ...asked, world: { ...asked.world, at: asked.now } };
+export const atNow = (query: Query): Query =>
+  query.now === undefined ? query : { ...query, world: { ...query.world, at: query.now } };
 
 /** A store's replica of a Region. */
-export interface Member {
+export interface ReplicaRef {
   readonly store: NodeId;
   readonly region: RegionId;
 }
 
 export const isOf =
-  ({ store, region }: Member) =>
+  ({ store, region }: ReplicaRef) =>
   ({ id, event }: { id: { node: NodeId }; event: { region: RegionId } }): boolean =>
     id.node === store && event.region === region;
 
@@ -60,66 +60,66 @@ export function having<const Fields extends object>(fields: Fields, node?: NodeI
 type Test<T extends Type> = (record: RecordOf<T>) => boolean;
 
 /** A time interval that includes both of its ends. */
-export interface Span {
+export interface Interval {
   readonly from: Micros;
   readonly to: Micros;
 }
 
-export const instantAt = (at: Micros): Span => ({ from: at, to: at });
+export const instantAt = (at: Micros): Interval => ({ from: at, to: at });
 
-export const present = ({ world }: Asked): Span => instantAt(world.at);
+export const present = ({ world }: Query): Interval => instantAt(world.at);
 
 /** The upper bound of a search: either a record (exclusive) or a time (inclusive). */
 export type Limit = JournalRecord | Micros;
 
-const listOf = <T extends Type>({ records }: Asked, type: T): readonly RecordOf<T>[] =>
+const listOf = <T extends Type>({ records }: Query, type: T): readonly RecordOf<T>[] =>
   records.ofType(type) as readonly RecordOf<T>[];
 
 const countTo = (list: readonly JournalRecord[], limit: Limit): number =>
   countWhile(list, ({ n, at }) => (typeof limit === 'number' ? at <= limit : n < limit.n));
 
 export function last<T extends Type>(
-  asked: Asked,
+  query: Query,
   type: T,
   limit: Limit,
   test: Test<T> = () => true,
 ): RecordOf<T> | null {
-  const list = listOf(asked, type);
+  const list = listOf(query, type);
   for (let i = countTo(list, limit) - 1; i >= 0; i--) if (test(list[i]!)) return list[i]!;
   return null;
 }
 
 /** Returns the first matching record that follows `after`, up to the world's current time. */
 export function next<T extends Type>(
-  asked: Asked,
+  query: Query,
   type: T,
   after: JournalRecord,
   test: Test<T>,
 ): RecordOf<T> | null {
-  const list = listOf(asked, type);
-  const end = countTo(list, asked.world.at);
+  const list = listOf(query, type);
+  const end = countTo(list, query.world.at);
   for (let i = countWhile(list, ({ n }) => n <= after.n); i < end; i++)
     if (test(list[i]!)) return list[i]!;
   return null;
 }
 
-export const newest = <T extends Type>(asked: Asked, type: T, test: Test<T>): RecordOf<T> | null =>
-  last(asked, type, asked.world.at, test);
+export const newest = <T extends Type>(query: Query, type: T, test: Test<T>): RecordOf<T> | null =>
+  last(query, type, query.world.at, test);
 
 export function during<T extends Type>(
-  asked: Asked,
+  query: Query,
   type: T,
-  { from, to }: Span,
+  { from, to }: Interval,
   test: Test<T> = () => true,
 ): RecordOf<T>[] {
-  const list = listOf(asked, type);
+  const list = listOf(query, type);
   return list.slice(countTo(list, from - 1), countTo(list, to)).filter(test);
 }
 
 /** Returns the records of a node's deaths during this span, oldest first. */
-export const deathsIn = (asked: Asked, node: NodeId, span: Span): JournalRecord[] =>
+export const deathsIn = (query: Query, node: NodeId, span: Interval): JournalRecord[] =>
   (['node/killed', 'node/destroyed', 'node/panicked'] as const)
-    .flatMap((type) => during(asked, type, span, ({ event }) => event.node === node))
+    .flatMap((type) => during(query, type, span, ({ event }) => event.node === node))
     .toSorted((a, b) => a.n - b.n);
 
 /**
@@ -127,22 +127,22 @@ export const deathsIn = (asked: Asked, node: NodeId, span: Span): JournalRecord[
  * at the node's first record with an equal or lower number.
  */
 export function withId<T extends Type>(
-  asked: Asked,
+  query: Query,
   type: T,
   limit: Limit,
   id: RecordId | null,
 ): RecordOf<T> | null {
   if (id === null) return null;
-  const found = last(asked, type, limit, (each) => each.id.node === id.node && each.id.n <= id.n);
+  const found = last(query, type, limit, (each) => each.id.node === id.node && each.id.n <= id.n);
   return found !== null && sameId(found.id, id) ? found : null;
 }
 
 export const lastCommand = (
-  asked: Asked,
+  query: Query,
   limit: Limit,
   test: (command: Command) => boolean,
 ): RecordOf<'command/given'> | null =>
-  last(asked, 'command/given', limit, ({ event }) => test(event.command));
+  last(query, 'command/given', limit, ({ event }) => test(event.command));
 
 export const latest = <R extends JournalRecord>(records: readonly (R | null)[]): R | null =>
   records.reduce((a, b) => (b !== null && (a === null || b.n > a.n) ? b : a), null);

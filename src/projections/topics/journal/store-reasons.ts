@@ -1,7 +1,7 @@
 // Translations of the reasons that stores and clients write into the journal, used by journal-sentences.ts.
 
 import { t } from '../../../language/translate.ts';
-import { andList, type Entry } from './entry.ts';
+import { andList, type SentenceEntry } from './sentence-entry.ts';
 
 // Untranslated: The first text of each entry is the engine's.
 export const STORE_REASONS = {
@@ -318,4 +318,4 @@ export const STORE_REASONS = {
     '`{}` is `{}` here',
     ([rule, values]) => t('`{rule}` is `{values}` here', { rule, values }),
   ],
-} satisfies Record<string, Entry>;
+} satisfies Record<string, SentenceEntry>;

@@ -1,11 +1,11 @@
 // Describes an active fault in a few words, and labels the action that repairs it.
 
 import { t } from '../../../language/translate.ts';
-import type { Hold } from '../../../sim/network.ts';
-import type { Fault, LinkPair } from './broken.ts';
+import type { HoldFilter } from '../../../sim/network.ts';
+import type { Fault, LinkPair } from './active-faults.ts';
 import { duration, nameIn, series } from '../../state/format.ts';
 import { newLink, type World } from '../../state/world.ts';
-import { linkWords, mishapWords } from './link-words.ts';
+import { linkWords, faultRateWords } from './link-words.ts';
 
 export interface FaultWords {
   /** The description, such as `S2 is down`. */
@@ -135,11 +135,11 @@ function pairWords(world: World, [link, back]: LinkPair): string {
 function qualityWords(world: World, [link]: LinkPair): string {
   const usual = newLink(world, link.from, link.to);
   const isRetimed = link.latency !== usual.latency || link.jitter !== usual.jitter;
-  return isRetimed ? linkWords(link) : series(mishapWords(link));
+  return isRetimed ? linkWords(link) : series(faultRateWords(link));
 }
 
 /** The messages that are held, as a noun phrase: `MsgHeartbeat from S1`. */
-function holdWords(world: World, hold: Hold): string {
+function holdWords(world: World, hold: HoldFilter): string {
   const messages = hold.kind ?? t('every message');
   const from = hold.from === null ? null : nameIn(world, hold.from);
   const to = hold.to === null ? null : nameIn(world, hold.to);

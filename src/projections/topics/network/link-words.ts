@@ -7,10 +7,10 @@ import { timingWords } from '../cluster/zone-words.ts';
 
 /** Describes a link, as in `400 ms, 20% lost`. */
 export const linkWords = (link: LinkProperties): string =>
-  series([timingWords(link), ...mishapWords(link)]);
+  series([timingWords(link), ...faultRateWords(link)]);
 
 /** The shares of its messages that a link loses, duplicates or reorders. */
-export function mishapWords(link: LinkProperties): string[] {
+export function faultRateWords(link: LinkProperties): string[] {
   const { lossPerMillion: lost, duplicatePerMillion: doubled, reorderPerMillion: reordered } = link;
   return [
     lost === 0 ? null : t('{share} lost', { share: percent(lost) }),

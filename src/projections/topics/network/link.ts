@@ -5,7 +5,7 @@ import type { LinkProperties } from '../../../sim/network.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { LinkState } from '../../state/cluster.ts';
 import { newLink } from '../../state/world.ts';
-import { isAlive } from '../cluster/questions.ts';
+import { isAlive } from '../cluster/selectors.ts';
 import { linkKey, type World } from '../../state/world.ts';
 import { faultOf } from '../../../sim/commands/all.ts';
 import { linksAmong } from '../../../sim/commands/fault.ts';

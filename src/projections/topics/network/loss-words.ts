@@ -20,7 +20,7 @@ export const lossWords = (flight: Flight, reason: LossReason, world: WithPds = L
   LOST[reason](flight, world);
 
 /** The second line of a message's label: `will be lost: S1 is down`. */
-export const doomWords = (flight: Flight): string | null =>
+export const pendingLossWords = (flight: Flight): string | null =>
   flight.doomed === null
     ? null
     : t('will be lost: {reason}', { reason: lossWords(flight, flight.doomed.reason) });

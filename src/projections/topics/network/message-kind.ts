@@ -4,7 +4,7 @@
 import { assertNever } from '../../../base/assert.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import type { OutsideMessage } from '../../../tikv/client/outside.ts';
-import type { Message } from '../../../tikv/node/message.ts';
+import type { NodeMessage } from '../../../tikv/node/message.ts';
 import type { Message as RaftCoreMessage } from '../../../tikv/raft/message.ts';
 import type { KvResponse } from '../../../tikv/raftstore/message.ts';
 import type { TxnKvResponse } from '../../../tikv/txn/message.ts';
@@ -21,14 +21,14 @@ export interface MessageTraits {
   sign: '+' | '−' | null;
 }
 
-type PeerMessage = Extract<Message, { type: 'raft' }>;
+type PeerMessage = Extract<NodeMessage, { type: 'raft' }>;
 /** The messages that peers exchange outside of Raft. */
 export type PeerExtra = NonNullable<PeerMessage['extra']>;
 
 /** Has every field, because a spread that adds a field is many times slower. */
-const PLAIN: MessageTraits = { kind: 'client', region: null, term: null, beads: 0, sign: null };
+const DEFAULTS: MessageTraits = { kind: 'client', region: null, term: null, beads: 0, sign: null };
 
-export function traitsOf(message: Message): MessageTraits {
+export function traitsOf(message: NodeMessage): MessageTraits {
   switch (message.type) {
     case 'raft': {
       const { term } = message.message;
@@ -36,43 +36,43 @@ export function traitsOf(message: Message): MessageTraits {
       return { kind, region: message.regionId, term: term === 0 ? null : term, beads, sign };
     }
     case 'snapshot-chunk':
-      return { ...PLAIN, kind: 'snapshot', region: message.regionId };
+      return { ...DEFAULTS, kind: 'snapshot', region: message.regionId };
     case 'snapshot-answer': {
       const { ok, regionId: region } = message;
-      return { ...PLAIN, kind: 'snapshot-answer', region, sign: signOf(ok) };
+      return { ...DEFAULTS, kind: 'snapshot-answer', region, sign: signOf(ok) };
     }
     case 'kv-request':
     case 'txn-request':
       // A request for the whole store has Region id 0.
-      return { ...PLAIN, kind: 'client', region: message.context.regionId || null };
+      return { ...DEFAULTS, kind: 'client', region: message.context.regionId || null };
     case 'deadlock-request':
-      return { ...PLAIN, kind: 'client' };
+      return { ...DEFAULTS, kind: 'client' };
     case 'deadlock-response':
-      return { ...PLAIN, kind: 'client-answer', sign: '−' };
+      return { ...DEFAULTS, kind: 'client-answer', sign: '−' };
     case 'txn-response':
     case 'kv-response': {
-      const sign = signOf(refusalOf(message) === null);
-      return { ...PLAIN, kind: 'client-answer', region: message.regionId || null, sign };
+      const sign = signOf(responseErrorOf(message) === null);
+      return { ...DEFAULTS, kind: 'client-answer', region: message.regionId || null, sign };
     }
     case 'check-leader':
-      return { ...PLAIN, kind: 'check-leader' };
+      return { ...DEFAULTS, kind: 'check-leader' };
     case 'check-leader-response':
-      return { ...PLAIN, kind: 'check-leader-answer' };
+      return { ...DEFAULTS, kind: 'check-leader-answer' };
     case 'health-check':
-      return { ...PLAIN, kind: 'health-check' };
+      return { ...DEFAULTS, kind: 'health-check' };
     case 'health-check-response':
-      return { ...PLAIN, kind: 'health-check-answer' };
+      return { ...DEFAULTS, kind: 'health-check-answer' };
     case 'pd-request':
-      return { ...PLAIN, kind: 'pd' };
+      return { ...DEFAULTS, kind: 'pd' };
     case 'pd-raft':
       return memberTraits(message.message);
     case 'pd-response': {
       const { type } = message.answer;
       const sign = signOf(type !== 'not-leader' && type !== 'refused');
-      return { ...PLAIN, kind: 'pd-answer', sign };
+      return { ...DEFAULTS, kind: 'pd-answer', sign };
     }
     case 'pd-order':
-      return { ...PLAIN, kind: 'pd', region: message.regionId };
+      return { ...DEFAULTS, kind: 'pd', region: message.regionId };
   }
   return assertNever(message);
 }
@@ -80,12 +80,12 @@ export function traitsOf(message: Message): MessageTraits {
 /** Raft among PD's members belongs to no Region. Its heartbeats also renew the leader's lease. */
 function memberTraits(message: RaftCoreMessage): MessageTraits {
   const term = message.term === 0 ? null : message.term;
-  if (message.msgType === 'MsgHeartbeat') return { ...PLAIN, kind: 'heartbeat', term };
+  if (message.msgType === 'MsgHeartbeat') return { ...DEFAULTS, kind: 'heartbeat', term };
   if (message.msgType === 'MsgHeartbeatResponse')
-    return { ...PLAIN, kind: 'heartbeat-answer', term };
-  if (message.msgType === 'MsgPropose') return { ...PLAIN, kind: 'pd' };
+    return { ...DEFAULTS, kind: 'heartbeat-answer', term };
+  if (message.msgType === 'MsgPropose') return { ...DEFAULTS, kind: 'pd' };
   const { sign = null } = raftTraits(message);
-  return { ...PLAIN, kind: sign === null ? 'pd' : 'pd-answer', term, sign };
+  return { ...DEFAULTS, kind: sign === null ? 'pd' : 'pd-answer', term, sign };
 }
 
 const EXTRA_KINDS: Readonly<Record<PeerExtra, MessageKind>> = {
@@ -145,7 +145,7 @@ function raftTraits(message: RaftCoreMessage): RaftTraits {
   }
 }
 
-export function keysIn(message: Message | OutsideMessage): readonly Bytes[] {
+export function keysIn(message: NodeMessage | OutsideMessage): readonly Bytes[] {
   if (!('context' in message)) return [];
   const { request } = message;
   if ('key' in request) return [request.key];
@@ -155,13 +155,13 @@ export function keysIn(message: Message | OutsideMessage): readonly Bytes[] {
 }
 
 /** TiKV's name for the error in an answer, or null if the request was carried out. */
-export function refusalOf({ result }: KvResponse | TxnKvResponse): string | null {
+export function responseErrorOf({ result }: KvResponse | TxnKvResponse): string | null {
   if (!result.ok) return result.error.type;
   const { response } = result;
   return response.type === 'refused' ? (response.errors[0]?.kind ?? 'refused') : null;
 }
 
-const BACKGROUND: ReadonlySet<Message['type']> = new Set([
+const BACKGROUND: ReadonlySet<NodeMessage['type']> = new Set([
   'check-leader',
   'check-leader-response',
   'health-check',
@@ -169,7 +169,7 @@ const BACKGROUND: ReadonlySet<Message['type']> = new Set([
 ] as const);
 
 /** Nodes send these on a timer, for resolved-ts or to find out whether a store is back. No operation waits for them. */
-export const isBackground = (message: Message): boolean =>
+export const isBackground = (message: NodeMessage): boolean =>
   message.type === 'pd-request' || message.type === 'pd-response'
     ? isRoutineCall(message.id)
     : BACKGROUND.has(message.type);

@@ -4,16 +4,16 @@ import { assertNever } from '../../../base/assert.ts';
 import { printable } from '../../../base/printable.ts';
 import { t } from '../../../language/translate.ts';
 import { storeNode } from '../../../tikv/ids.ts';
-import type { Message } from '../../../tikv/node/message.ts';
+import type { NodeMessage } from '../../../tikv/node/message.ts';
 import type { OrderedChange, PdAnswer, PdCall, PdOrder } from '../../../tikv/pd/message.ts';
 import type { Message as RaftCoreMessage } from '../../../tikv/raft/message.ts';
 import type { RawRequest, SnapshotChunk } from '../../../tikv/raftstore/message.ts';
 import { keysOf, type TxnRequest } from '../../../tikv/txn/request.ts';
-import { isReadCheck, refusalOf, type PeerExtra } from './message-kind.ts';
+import { isReadCheck, responseErrorOf, type PeerExtra } from './message-kind.ts';
 import { keyText } from '../cluster/region-map.ts';
 import { entriesWord, nodeName, series } from '../../state/format.ts';
 
-export function messageLabel(message: Message): string {
+export function messageLabel(message: NodeMessage): string {
   switch (message.type) {
     case 'raft':
       if (message.isTombstone === true)
@@ -35,7 +35,7 @@ export function messageLabel(message: Message): string {
       return message.deadlock === null ? t('ask another store') : t('deadlock');
     case 'txn-response':
     case 'kv-response': {
-      const error = refusalOf(message);
+      const error = responseErrorOf(message);
       return error === null ? t('answer') : t('refused: {error}', { error });
     }
     case 'health-check':

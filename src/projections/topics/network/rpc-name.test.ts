@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Message } from '../../../tikv/node/message.ts';
+import type { NodeMessage } from '../../../tikv/node/message.ts';
 import { encodeRawKey } from '../../../tikv/raftstore/raw-codec.ts';
 import { messageLabel } from './message-label.ts';
 import { rpcName } from './rpc-name.ts';
@@ -10,7 +10,7 @@ const context = {
   peer: { id: 1, storeId: 1, role: 'Voter' },
   term: 6,
 } as const;
-const CASES: readonly (readonly [Message, string])[] = [
+const CASES: readonly (readonly [NodeMessage, string])[] = [
   [
     { type: 'kv-request', id: 1, context, request: { type: 'raw-put', key: 'a', value: '1' } },
     'RawPut',

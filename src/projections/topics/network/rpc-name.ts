@@ -2,7 +2,7 @@
 // (eraftpb.proto MessageType, tikvpb.proto service Tikv, pdpb.proto service PD)
 
 import { assertNever } from '../../../base/assert.ts';
-import type { Message } from '../../../tikv/node/message.ts';
+import type { NodeMessage } from '../../../tikv/node/message.ts';
 import type { PdCall } from '../../../tikv/pd/message.ts';
 import type { TxnRequest } from '../../../tikv/txn/request.ts';
 
@@ -24,7 +24,7 @@ const TXN_CALLS: Readonly<Partial<Record<string, string>>> = {
 } satisfies Partial<Record<TxnRequest['type'], string>>;
 
 /** Returns a name such as `MsgAppend`, `RawPut`, `KvPrewrite` or `Tso`. A response has its call's name plus `Response`. */
-export function rpcName(message: Message): string {
+export function rpcName(message: NodeMessage): string {
   switch (message.type) {
     case 'raft':
     case 'pd-raft':

@@ -5,7 +5,7 @@ import { nodeName, series } from '../../state/format.ts';
 import { linkWords } from './link-words.ts';
 import type { LinkSquare } from './link.ts';
 
-const wayWords = ({ from, to }: LinkSquare): string =>
+const directionWords = ({ from, to }: LinkSquare): string =>
   t('{from} to {to}', { from: nodeName(from), to: nodeName(to) });
 
 const trafficWords = ({ state, rate }: LinkSquare): string[] =>
@@ -18,7 +18,7 @@ export function squareName(square: LinkSquare): string {
   const { from, state, gone, slow, lossy } = square;
   if (state === 'self') return t('{store} itself', { store: nodeName(from) });
   return series([
-    wayWords(square),
+    directionWords(square),
     ...(state === 'cut' ? [t('cut')] : []),
     ...(state === 'down' && gone !== null ? [t('{node} is down', { node: nodeName(gone) })] : []),
     ...(slow ? [t('slow')] : []),
@@ -31,7 +31,7 @@ export function squareName(square: LinkSquare): string {
 export function squareWords(square: LinkSquare, withRate = true): string {
   const quality = square.state === 'cut' ? t('cut') : linkWords(square.properties);
   return t('{link}: {state}', {
-    link: wayWords(square),
+    link: directionWords(square),
     state: series([quality, ...(withRate ? trafficWords(square) : [])]),
   });
 }

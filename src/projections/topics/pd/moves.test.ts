@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Lab } from '../../../lab/lab.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { creditSentences, moveCredits } from './moves.ts';
 
@@ -11,7 +11,7 @@ const settings = {
 };
 
 /** S1 leads the only Region, and PD moves nothing by itself. */
-async function after(load: string, lines: readonly string[]): Promise<Lab> {
+async function after(load: string, lines: readonly string[]): Promise<ClusterLab> {
   const lab = await labOf(7, { stores: 3, settings });
   await runAll(lab, ['wait 4s']);
   await lab.run('transfer-leader r1 s1');

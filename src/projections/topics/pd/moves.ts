@@ -18,7 +18,7 @@ const MOST_NAMED = 2;
 const isMeasured = ({ seconds, allRequests }: MoveMark): boolean =>
   seconds >= LEAST_SECONDS && allRequests > 0;
 
-export const carriesLoad = (move: MoveMark): boolean =>
+export const movedLoad = (move: MoveMark): boolean =>
   isMeasured(move) && move.requests >= move.allRequests * Math.min(BUSY_SHARE, 0.5 / move.regions);
 
 export interface MoveCredits {
@@ -35,13 +35,13 @@ export function moveCredits({ timeline }: StableWorld, from: Micros, to: Micros)
   const moves = timeline.moves.filter(
     (move) => move.at >= from && move.at <= to && isMeasured(move),
   );
-  const carried = moves.filter(carriesLoad).reduce(withMove, []);
+  const carried = moves.filter(movedLoad).reduce(withMove, []);
   const isUsed = ({ at, parts }: SplitMark): boolean =>
     carried.some((move) => move.at >= at && parts.some(({ id }) => id === move.region.id));
   return {
     carried,
     splits: timeline.splits.filter((split) => split.at >= from && isUsed(split)),
-    idle: moves.filter((move) => move.by === 'user' && !carriesLoad(move)),
+    idle: moves.filter((move) => move.by === 'user' && !movedLoad(move)),
   };
 }
 

@@ -12,10 +12,10 @@ import type {
 import { mergeStepOf } from '../../../tikv/pd/operator.ts';
 import type { KeyRange } from '../../../tikv/pd/placement-rules.ts';
 import { journalWords } from '../journal/journal-sentences.ts';
-import { movesOf, type OperatorState, type withoutRoom } from '../../state/pd.ts';
+import { movesOf, type OperatorState, type storesAwaitingSpace } from '../../state/pd.ts';
 import { keyText } from '../cluster/region-map.ts';
 import { duration, listed, nodeName, nodeNames } from '../../state/format.ts';
-import { actorName, type Actor } from '../wording/voice.ts';
+import { actorName, type Actor } from '../wording/perspective.ts';
 import { advice } from '../wording/advice.ts';
 
 const store = (id: StoreId): string => nodeName(storeNode(id));
@@ -249,7 +249,7 @@ export const rejectionWords = ({ rejected }: OperatorState): string | null =>
       });
 
 /** Describes a key range, such as `every Region` or `keys from b up to m`. */
-export function rangeWords({ startKey, endKey }: KeyRange): string {
+export function encodedRangeWords({ startKey, endKey }: KeyRange): string {
   if (startKey === '')
     return endKey === '' ? t('every Region') : t('keys up to {to}', { to: keyText(endKey) });
   const from = keyText(startKey);
@@ -258,10 +258,10 @@ export function rangeWords({ startKey, endKey }: KeyRange): string {
     : t('keys from {from} up to {to}', { from, to: keyText(endKey) });
 }
 
-type Waiting = ReturnType<typeof withoutRoom>[number];
+type Waiting = ReturnType<typeof storesAwaitingSpace>[number];
 
 /** Why a store keeps its replicas although PD wants to move them, and what helps. */
-export const roomWords = ({ store: { node, state }, regions }: Waiting): string =>
+export const noSpaceWords = ({ store: { node, state }, regions }: Waiting): string =>
   paragraph([
     state === 'Offline'
       ? t(

@@ -5,13 +5,13 @@ import type { Bytes } from '../../../base/bytes.ts';
 import { perLanguage, t } from '../../../language/translate.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { boundOf, keyOfBound, type KeySpace } from '../../../tikv/raftstore/key-space.ts';
-import { valueIn } from '../clients/unseen.ts';
+import { valueIn } from '../clients/other-key-space.ts';
 import type { Operation } from '../../state/clients.ts';
 import { shown } from '../../state/format.ts';
 import { KEYS_KEPT, newestValue } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
-import { versionsNow } from '../transactions/key-home.ts';
-import { leaderOf } from '../cluster/questions.ts';
+import { versionsNow } from '../transactions/key-lookup.ts';
+import { leaderOf } from '../cluster/selectors.ts';
 import { mapRegions, regionAt, withKind } from '../cluster/region-map.ts';
 
 export interface MapKey {
@@ -48,15 +48,15 @@ export interface OrderedMap {
 }
 
 /** Cached, because several views request the map between records, and most records only move a message. */
-const answers = perLanguage(
+const cache = perLanguage(
   () => new WeakMap<World, { readonly changes: number; readonly map: OrderedMap }>(),
 );
 
 export function orderedMap(world: World): OrderedMap {
-  const known = answers().get(world);
+  const known = cache().get(world);
   if (known?.changes === world.changes) return known.map;
   const map = readMap(world);
-  answers().set(world, { changes: world.changes, map });
+  cache().set(world, { changes: world.changes, map });
   return map;
 }
 
@@ -120,7 +120,7 @@ export const versionsGap = (world: World): string | null =>
     : null;
 
 /** Formats a range as in `[eve, joe)`. */
-export const rangeWords = ({ from, to }: Pick<MapRegion, 'from' | 'to'>): string =>
+export const intervalNotation = ({ from, to }: Pick<MapRegion, 'from' | 'to'>): string =>
   `[${from ?? '−∞'}, ${to ?? '+∞'})`;
 
 /** The operations of all clients that have ended, in the order in which they began. */

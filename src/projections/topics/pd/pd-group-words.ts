@@ -37,7 +37,7 @@ export function canElect(world: StableWorld): boolean {
 }
 
 /** Describes what a group without a leader is waiting for. */
-export function vacancyWords(world: StableWorld): string {
+export function leaderlessWords(world: StableWorld): string {
   const { heir, last } = world.pd.group;
   const members = pdMembers(world).length;
   if (!canElect(world))
@@ -88,7 +88,7 @@ export const memberWords = (world: StableWorld, member: NodeId): string =>
 /** Describes the failures that the group can survive, or what it is waiting for. */
 export function groupWords(world: StableWorld): readonly [what: string, then: string] {
   const leader = pdLeader(world);
-  if (leader === null) return [noPdLeader(), vacancyWords(world)];
+  if (leader === null) return [noPdLeader(), leaderlessWords(world)];
   const name = nameIn(world, leader);
   const members = pdMembers(world);
   const working = members.filter(

@@ -26,7 +26,7 @@ export interface ScanRange {
   readonly limit: number;
 }
 
-export interface Placement {
+export interface KeyPlacement {
   readonly regions: readonly PlacedRegion[];
   /** Null until a scan has ended. */
   readonly scan: ScanRange | null;
@@ -37,7 +37,7 @@ export interface Placement {
 }
 
 /** The latest `parts` scans count as one, for a client that scans each Region separately. */
-export function placementOf(world: World, parts = 1): Placement {
+export function placementOf(world: World, parts = 1): KeyPlacement {
   const done = endedOperations(world).filter(({ outcome }) => outcome?.status === 'ok');
   const scans = done.filter(({ request }) => request.type === 'scan').slice(-parts);
   const newest = scans.at(-1);

@@ -3,11 +3,18 @@
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { composeTs } from '../../../tikv/mvcc/timestamp.ts';
-import { decidingOf, fateOfCall, hasTrouble, tookOf, type Call, type CallNote } from './call.ts';
+import {
+  decidingRequests,
+  callStatusOf,
+  hasProblem,
+  callDuration,
+  type ApiCall,
+  type CallNote,
+} from './call.ts';
 import type { CallLog } from './program-calls.ts';
-import { fateOf, keyErrorsIn, leaderNamed, regionErrorIn } from './wire.ts';
+import { requestStatusOf, keyErrorsIn, leaderNamed, regionErrorIn } from './wire.ts';
 import { clock, counted, duration, nodeName, shown } from '../../state/format.ts';
-import type { Exchange } from '../../state/program.ts';
+import type { ProgramRpc } from '../../state/program.ts';
 import type { World } from '../../state/world.ts';
 import { refusalClause } from '../transactions/refusal-words.ts';
 import { asSentence } from '../wording/line.ts';
@@ -27,7 +34,7 @@ export interface CallExplanation {
 export function explainCall(
   world: World,
   log: CallLog,
-  call: Call,
+  call: ApiCall,
   isRecorded = false,
 ): CallExplanation {
   const count = call.requests.length + call.dropped;
@@ -41,13 +48,13 @@ export function explainCall(
     origin === undefined || call.startTs === null
       ? null
       : `${BigInt(call.startTs) + BigInt(origin) * BigInt(composeTs(1, 0))}`;
-  if (hasTrouble(call)) return { head, say: troubleWords(world, log, call), stamp };
+  if (hasProblem(call)) return { head, say: failureWords(world, log, call), stamp };
   const say =
-    isRecorded && fateOfCall(call) === 'open'
+    isRecorded && callStatusOf(call) === 'open'
       ? t('The recording ends before this {call} does, so the outcome is unknown.', {
           call: call.name,
         })
-      : plainWords(world, log, call);
+      : normalWords(world, log, call);
   return { head, say, stamp };
 }
 
@@ -59,16 +66,16 @@ function noteNear(log: CallLog, from: Micros, to: Micros, fits: (note: CallNote)
   );
 }
 
-function plainWords(world: World, log: CallLog, call: Call): string {
-  const deciding = decidingOf(call).map(({ exchange }) => exchange);
-  const took = tookOf(call, world.at);
+function normalWords(world: World, log: CallLog, call: ApiCall): string {
+  const deciding = decidingRequests(call).map(({ exchange }) => exchange);
+  const took = callDuration(call, world.at);
   const open = deciding.find(({ endedAt }) => endedAt === null);
   if (open !== undefined)
     return t('The client is waiting for {node} to answer {rpc}.', {
       node: nodeName(open.to),
       rpc: open.rpc,
     });
-  if (fateOfCall(call) === 'open')
+  if (callStatusOf(call) === 'open')
     return t(
       'The keys are locked, but the client has not sent the commit. If it never does, the next client that meets an expired lock rolls the transaction back.',
     );
@@ -82,7 +89,7 @@ function plainWords(world: World, log: CallLog, call: Call): string {
   ]);
 }
 
-function workWords({ name, startTs, requests }: Call, deciding: readonly Exchange[]): string {
+function workWords({ name, startTs, requests }: ApiCall, deciding: readonly ProgramRpc[]): string {
   const store = nodeName(deciding[0]?.to ?? '');
   if (name === 'begin')
     return t(
@@ -117,21 +124,21 @@ function workWords({ name, startTs, requests }: Call, deciding: readonly Exchang
   );
 }
 
-function troubleWords(world: World, log: CallLog, call: Call): string {
+function failureWords(world: World, log: CallLog, call: ApiCall): string {
   const failed = call.requests.filter(
-    ({ exchange, isRetried }) => isRetried || /retry|error/.test(fateOf(exchange)),
+    ({ exchange, isRetried }) => isRetried || /retry|error/.test(requestStatusOf(exchange)),
   );
-  const fate = fateOfCall(call);
+  const status = callStatusOf(call);
   const final = failed.find(
-    ({ exchange, part }) => part === 'call' && fateOf(exchange) === 'error',
+    ({ exchange, part }) => part === 'call' && requestStatusOf(exchange) === 'error',
   );
   const first = (final ?? failed[0])?.exchange;
-  if (first === undefined) return plainWords(world, log, call);
+  if (first === undefined) return normalWords(world, log, call);
   const { cause, symptom } = diagnose(log, call, first);
   const retries = call.requests.filter(({ isRetry }) => isRetry);
   const isDeadEnd = leaderNamed(first) !== undefined;
-  const last = (isDeadEnd ? decidingOf(call)[0] : retries.at(-1))?.exchange;
-  if (fate === 'error')
+  const last = (isDeadEnd ? decidingRequests(call)[0] : retries.at(-1))?.exchange;
+  if (status === 'error')
     return paragraph([
       cause,
       asSentence(symptom),
@@ -141,7 +148,7 @@ function troubleWords(world: World, log: CallLog, call: Call): string {
     return paragraph([
       cause,
       asSentence(symptom),
-      fate === 'ok' ? null : t('The client has not tried again.'),
+      status === 'ok' ? null : t('The client has not tried again.'),
     ]);
   const store = nodeName(last.to);
   const elected = noteNear(
@@ -164,14 +171,14 @@ function troubleWords(world: World, log: CallLog, call: Call): string {
           store,
           time: duration(elected.at - first.sentAt),
         }),
-    fate === 'ok'
+    status === 'ok'
       ? delayWords(call, last.sentAt - first.sentAt)
       : t('It has not succeeded so far.'),
   ]);
 }
 
 /** Without a start timestamp, the program's own retry looks the same as the library's, so it may have seen an error. */
-const delayWords = ({ startTs }: Call, delay: Micros): string =>
+const delayWords = ({ startTs }: ApiCall, delay: Micros): string =>
   startTs === null
     ? t('Your program waited {time} longer.', { time: duration(delay) })
     : t('Your program saw no error. It waited {time} longer.', { time: duration(delay) });
@@ -183,7 +190,7 @@ interface Diagnosis {
   readonly symptom: string;
 }
 
-function diagnose(log: CallLog, call: Call, failed: Exchange): Diagnosis {
+function diagnose(log: CallLog, call: ApiCall, failed: ProgramRpc): Diagnosis {
   const named = leaderNamed(failed);
   if (named === null) return { cause: null, symptom: t('PD knew no leader of the Region') };
   if (named !== undefined) {
@@ -215,7 +222,7 @@ function haltWords(note: CallNote): string {
     : t('{node} was paused at {time}.', { node, time });
 }
 
-function diagnoseSilence(log: CallLog, { to, endedAt, silence }: Exchange): Diagnosis {
+function diagnoseSilence(log: CallLog, { to, endedAt, silence }: ProgramRpc): Diagnosis {
   const until = endedAt ?? Infinity;
   const note = noteNear(log, 0, until, ({ node, what }) => node === to && what !== 'leads');
   const isUnreachable = silence === 'unreachable';
@@ -233,7 +240,7 @@ function diagnoseSilence(log: CallLog, { to, endedAt, silence }: Exchange): Diag
   };
 }
 
-function refusalCause(log: CallLog, call: Call, failed: Exchange): string | null {
+function refusalCause(log: CallLog, call: ApiCall, failed: ProgramRpc): string | null {
   const store = nodeName(failed.to);
   const regionError = regionErrorIn(failed);
   if (regionError?.type === 'NotLeader') {

@@ -1,12 +1,12 @@
 // Defines an external program's API call, with the requests behind it, and derives its outcome.
 
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { Exchange } from '../../state/program.ts';
-import { fateOf, keysAsked, txnAnswerIn, type Fate } from './wire.ts';
+import type { ProgramRpc } from '../../state/program.ts';
+import { requestStatusOf, requestKeys, txnAnswerIn, type RequestStatus } from './wire.ts';
 
 /** A request in a call. `exchange` is replaced when the answer comes. */
 export interface CallRequest {
-  exchange: Exchange;
+  exchange: ProgramRpc;
   /** Another request of the call repeats this one. */
   isRetried: boolean;
   isRetry: boolean;
@@ -14,7 +14,7 @@ export interface CallRequest {
   readonly part: 'call' | 'start-ts' | 'commit-ts' | 'lookup' | 'other-lock' | 'cleanup';
 }
 
-export interface Call {
+export interface ApiCall {
   readonly type: 'call';
   readonly id: number;
   /** The name that programs use, such as `get` or `commit`. */
@@ -39,17 +39,17 @@ export interface CallNote {
   readonly region?: { readonly id: RegionId; readonly isNews: boolean };
 }
 
-export type CallItem = Call | CallNote;
+export type CallItem = ApiCall | CallNote;
 
 /** Whether the call sends a request to each store, instead of to each Region. */
-export const asksEveryStore = ({ name }: Call): boolean => name === 'unsafe-destroy-range';
+export const asksEveryStore = ({ name }: ApiCall): boolean => name === 'unsafe-destroy-range';
 
 /** The requests whose answers the program waits for, without those that were sent again. */
-export const decidingOf = ({ requests }: Call): CallRequest[] =>
+export const decidingRequests = ({ requests }: ApiCall): CallRequest[] =>
   requests.filter(({ part, isRetried }) => (part === 'call' || part === 'start-ts') && !isRetried);
 
 /** An async commit is decided once every key has a lock with a min_commit_ts. */
-export function isCommitted(call: Call): boolean {
+export function isCommitted(call: ApiCall): boolean {
   const locked = new Set<string>();
   let needed = Infinity;
   for (const { exchange } of call.requests) {
@@ -60,7 +60,7 @@ export function isCommitted(call: Call): boolean {
     if (answer.onePcCommitTs !== 0) return true;
     if (answer.minCommitTs === 0 || message.request.type !== 'prewrite') continue;
     const { primary, secondaries, useAsyncCommit } = message.request;
-    const keys = keysAsked(message);
+    const keys = requestKeys(message);
     for (const key of keys) locked.add(key);
     if (useAsyncCommit && keys.includes(primary)) needed = secondaries.length + 1;
   }
@@ -68,27 +68,28 @@ export function isCommitted(call: Call): boolean {
 }
 
 /** `retry` means that the call's last request failed, and the client has not sent another one. */
-export function fateOfCall(call: Call): Fate {
+export function callStatusOf(call: ApiCall): RequestStatus {
   if (call.name === 'commit' && isCommitted(call)) return 'ok';
-  const fates = decidingOf(call).map(({ exchange }) => fateOf(exchange));
+  const statuses = decidingRequests(call).map(({ exchange }) => requestStatusOf(exchange));
   const isRolledBack =
     call.name === 'commit' && call.requests.some(({ part }) => part === 'cleanup');
-  if (isRolledBack || fates.includes('error')) return 'error';
-  if (fates.includes('open')) return 'open';
-  if (fates.includes('retry')) return 'retry';
+  if (isRolledBack || statuses.includes('error')) return 'error';
+  if (statuses.includes('open')) return 'open';
+  if (statuses.includes('retry')) return 'retry';
   return call.name === 'commit' ? 'open' : 'ok';
 }
 
-export const hasRetries = ({ requests }: Call): boolean => requests.some(({ isRetry }) => isRetry);
+export const hasRetries = ({ requests }: ApiCall): boolean =>
+  requests.some(({ isRetry }) => isRetry);
 
-export const hasTrouble = ({ requests }: Call): boolean =>
+export const hasProblem = ({ requests }: ApiCall): boolean =>
   requests.some(
     ({ exchange, isRetry, isRetried }) =>
-      isRetry || isRetried || /retry|error/.test(fateOf(exchange)),
+      isRetry || isRetried || /retry|error/.test(requestStatusOf(exchange)),
   );
 
 /** Measures up to the last response, or up to `now` while one is pending. Cleanup does not count. */
-export function tookOf(call: Call, now: Micros): Micros {
+export function callDuration(call: ApiCall, now: Micros): Micros {
   let end = call.at;
   for (const { exchange, part, isRetried } of call.requests)
     if (part !== 'cleanup' && !isRetried) end = Math.max(end, exchange.endedAt ?? now);

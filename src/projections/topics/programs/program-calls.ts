@@ -4,13 +4,13 @@
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { OutsideMessage } from '../../../tikv/client/outside.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { Exchange } from '../../state/program.ts';
+import type { ProgramRpc } from '../../state/program.ts';
 import {
   asksEveryStore,
-  hasTrouble,
+  hasProblem,
   isCommitted,
-  tookOf,
-  type Call,
+  callDuration,
+  type ApiCall,
   type CallItem,
   type CallNote,
   type CallRequest,
@@ -18,25 +18,25 @@ import {
 import {
   endedBy,
   exchangeOf,
-  fateOf,
+  requestStatusOf,
   keyErrorsIn,
-  keysAsked,
+  requestKeys,
   leaderNamed,
-  regionAsked,
-  startTsAsked,
-  writesAsked,
-  type Ending,
+  requestRegion,
+  requestStartTs,
+  requestWrites,
+  type RequestEndEvent,
 } from './wire.ts';
 
 /** The log keeps the latest calls, plus older ones that had problems. */
 export const CALLS_KEPT = 2000;
-const TROUBLED_KEPT = 500;
+const PROBLEMS_KEPT = 500;
 const REQUESTS_KEPT = 100;
 const OTHERS_KEPT = 200;
 /** A call counts as slow if it takes this long, or 20 times the link latency if that is longer. */
 const SLOW: Micros = 50_000;
 /** After this long without a response, a repeat of the request counts as a retry. (client-java's timeout) */
-const GIVEN_UP: Micros = 200_000;
+const CLIENT_TIMEOUT: Micros = 200_000;
 /** No client waits longer than this before it retries. (client-go: the cap of its longest backoff) */
 const RETRY_WITHIN: Micros = 10_000_000;
 
@@ -90,14 +90,14 @@ export class CallLog {
   #ids = 0;
   #slow = SLOW;
   #relay: NodeId | null = null;
-  readonly #open = new Map<number, { readonly request: CallRequest; call: Call | null }>();
+  readonly #open = new Map<number, { readonly request: CallRequest; call: ApiCall | null }>();
   /** The answered Tso requests, keyed by each timestamp that they returned. */
   readonly #stamps = new Recent<number, CallRequest>();
   readonly #begun = new Recent<number, true>();
   /** The last call of each shape, which a request of the same shape may continue. */
-  readonly #last = new Recent<string, Call>();
+  readonly #last = new Recent<string, ApiCall>();
   /** The call that last ran into a lock, by the lock's timestamp. */
-  readonly #blocked = new Recent<number, Call>();
+  readonly #blocked = new Recent<number, ApiCall>();
   readonly #leaders = new Map<RegionId, NodeId>();
   readonly #killed = new Set<NodeId>();
   /** Lookups whose answer led nowhere. A dead store's port is closed, so Loom sees nothing else of such an attempt. */
@@ -140,7 +140,7 @@ export class CallLog {
     }
   }
 
-  #sent(exchange: Exchange): void {
+  #sent(exchange: ProgramRpc): void {
     const { message } = exchange;
     this.version += 1;
     const placed = message.type === 'pd-request' ? null : this.#place(exchange, message);
@@ -151,14 +151,17 @@ export class CallLog {
   }
 
   /** Assigns the request to a call. Returns null if it belongs to none. */
-  #place(exchange: Exchange, message: StoreMessage): { call: Call; request: CallRequest } | null {
+  #place(
+    exchange: ProgramRpc,
+    message: StoreMessage,
+  ): { call: ApiCall; request: CallRequest } | null {
     const { type } = message.request;
-    const startTs = startTsAsked(message);
+    const startTs = requestStartTs(message);
     this.#asked.set(message.context.regionId, exchange.to);
     if (NO_CALLS.test(type)) return null;
     const name = NAMES[type] ?? type.replace('raw-', '');
     const commit = this.#last.get([startTs, 'commit'].join(' '));
-    let call: Call | undefined;
+    let call: ApiCall | undefined;
     let part: CallRequest['part'] = 'call';
     if (ON_OTHER_LOCKS.test(type)) {
       call = this.#blocked.get(startTs ?? 0);
@@ -185,14 +188,16 @@ export class CallLog {
   }
 
   /** Claims the lookup that led to this request, and the dead ends for the same keys before it. */
-  #claimLookups(call: Call, next: Exchange): void {
+  #claimLookups(call: ApiCall, next: ProgramRpc): void {
     let later = this.others.findLast((other) => isLookupFor(other.exchange, next));
     if (later !== undefined) this.#claim(call, later);
-    const keys = keysAsked(next.message);
+    const keys = requestKeys(next.message);
     for (const other of this.others.filter((each) => this.#deadEnds.has(each)).toReversed()) {
-      const [key] = keysAsked(other.exchange.message);
+      const [key] = requestKeys(other.exchange.message);
       const isOwn =
-        key === undefined ? regionAsked(other.exchange) === regionAsked(next) : keys.includes(key);
+        key === undefined
+          ? requestRegion(other.exchange) === requestRegion(next)
+          : keys.includes(key);
       if (!isOwn) continue;
       if ((later?.exchange ?? next).sentAt - other.exchange.sentAt > RETRY_WITHIN) return;
       other.isRetried = true;
@@ -202,14 +207,14 @@ export class CallLog {
     }
   }
 
-  #callFor(name: string, startTs: number | null, exchange: Exchange): Call {
+  #callFor(name: string, startTs: number | null, exchange: ProgramRpc): ApiCall {
     const isWhole = name === 'commit' || name === 'rollback' || name.startsWith('batch-');
-    const [key = ''] = keysAsked(exchange.message);
-    const value = writesAsked(exchange.message)[0]?.[1]?.slice(0, 64) ?? '';
+    const [key = ''] = requestKeys(exchange.message);
+    const value = requestWrites(exchange.message)[0]?.[1]?.slice(0, 64) ?? '';
     const shape =
       isWhole && startTs !== null ? `${startTs} ${name}` : `${startTs} ${name} ${key} ${value}`;
     const last = this.#last.get(shape);
-    if (last !== undefined && goesOn(last, exchange)) return last;
+    if (last !== undefined && continuesCall(last, exchange)) return last;
     if (startTs !== null) this.#begin(startTs);
     const call = this.#newCall(name, startTs, exchange.sentAt);
     this.#last.set(shape, call);
@@ -224,20 +229,20 @@ export class CallLog {
   }
 
   /** Clients ask for many timestamps at once, so one Tso can serve several calls. */
-  #claimStamp(call: Call, ts: number, part: CallRequest['part']): void {
+  #claimStamp(call: ApiCall, ts: number, part: CallRequest['part']): void {
     const stamp = this.#stamps.get(ts);
     if (stamp === undefined || call.requests.some(({ exchange }) => exchange === stamp.exchange))
       return;
     this.#claim(call, stamp, { ...stamp, part });
   }
 
-  #claim(call: Call, other: CallRequest, as = other): void {
+  #claim(call: ApiCall, other: CallRequest, as = other): void {
     const place = this.others.lastIndexOf(other);
     if (place >= 0) this.others.splice(place, 1);
     this.#add(call, as);
   }
 
-  #add(call: Call, request: CallRequest): void {
+  #add(call: ApiCall, request: CallRequest): void {
     const { requests } = call;
     const { op, sentAt } = request.exchange;
     requests.splice(requests.findLastIndex(({ exchange }) => exchange.op < op) + 1, 0, request);
@@ -253,8 +258,8 @@ export class CallLog {
     this.#list(call);
   }
 
-  #newCall(name: string, startTs: number | null, at: Micros): Call {
-    const call: Call = {
+  #newCall(name: string, startTs: number | null, at: Micros): ApiCall {
+    const call: ApiCall = {
       type: 'call',
       id: ++this.#ids,
       name,
@@ -271,14 +276,14 @@ export class CallLog {
   #list(item: CallItem): void {
     const { items } = this;
     items.splice(items.findLastIndex(({ at }) => at <= item.at) + 1, 0, item);
-    if (items.length < CALLS_KEPT + 2 * TROUBLED_KEPT) return;
+    if (items.length < CALLS_KEPT + 2 * PROBLEMS_KEPT) return;
     const isWorthKeeping = (old: CallItem): boolean =>
-      old.type === 'note' || hasTrouble(old) || tookOf(old, item.at) >= this.#slow;
+      old.type === 'note' || hasProblem(old) || callDuration(old, item.at) >= this.#slow;
     const old = items.slice(0, -CALLS_KEPT).filter(isWorthKeeping);
-    this.items = [...old.slice(-TROUBLED_KEPT), ...items.slice(-CALLS_KEPT)];
+    this.items = [...old.slice(-PROBLEMS_KEPT), ...items.slice(-CALLS_KEPT)];
   }
 
-  #ended(event: Ending, at: Micros): void {
+  #ended(event: RequestEndEvent, at: Micros): void {
     const { request, call = null } = this.#open.get(event.op) ?? {};
     if (request === undefined) return;
     this.#open.delete(event.op);
@@ -319,7 +324,7 @@ export class CallLog {
   }
 }
 
-const newRequest = (exchange: Exchange, part: CallRequest['part']): CallRequest => ({
+const newRequest = (exchange: ProgramRpc, part: CallRequest['part']): CallRequest => ({
   exchange,
   part,
   isRetried: false,
@@ -327,7 +332,7 @@ const newRequest = (exchange: Exchange, part: CallRequest['part']): CallRequest 
 });
 
 /** Whether a request of the same shape still belongs to this call. */
-function goesOn(call: Call, next: Exchange): boolean {
+function continuesCall(call: ApiCall, next: ProgramRpc): boolean {
   if (call.name === 'commit' || call.name === 'rollback') return true;
   if (asksEveryStore(call) && call.requests.every(({ exchange }) => exchange.to !== next.to))
     return next.sentAt - call.at <= RETRY_WITHIN;
@@ -338,16 +343,17 @@ function goesOn(call: Call, next: Exchange): boolean {
   );
 }
 
-function isRepeatedBy({ exchange, isRetried }: CallRequest, next: Exchange): boolean {
+function isRepeatedBy({ exchange, isRetried }: CallRequest, next: ProgramRpc): boolean {
   if (isRetried || exchange.rpc !== next.rpc) return false;
   const quiet = next.sentAt - (exchange.endedAt ?? exchange.sentAt);
-  const fate = fateOf(exchange);
-  const isDue = fate === 'retry' ? quiet <= RETRY_WITHIN : fate === 'open' && quiet >= GIVEN_UP;
-  const [key] = keysAsked(next.message);
-  return isDue && (key === undefined || keysAsked(exchange.message).includes(key));
+  const status = requestStatusOf(exchange);
+  const isDue =
+    status === 'retry' ? quiet <= RETRY_WITHIN : status === 'open' && quiet >= CLIENT_TIMEOUT;
+  const [key] = requestKeys(next.message);
+  return isDue && (key === undefined || requestKeys(exchange.message).includes(key));
 }
 
-const isLookupFor = (lookup: Exchange, next: Exchange): boolean =>
+const isLookupFor = (lookup: ProgramRpc, next: ProgramRpc): boolean =>
   lookup.message.type === 'pd-request' &&
-  regionAsked(lookup) === regionAsked(next) &&
-  next.sentAt - (lookup.endedAt ?? 0) <= GIVEN_UP;
+  requestRegion(lookup) === requestRegion(next) &&
+  next.sentAt - (lookup.endedAt ?? 0) <= CLIENT_TIMEOUT;

@@ -7,57 +7,57 @@ import { microsOf } from '../../../tikv/config.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import {
   asksEveryStore,
-  decidingOf,
-  fateOfCall,
+  decidingRequests,
+  callStatusOf,
   hasRetries,
-  hasTrouble,
-  tookOf,
-  type Call,
+  hasProblem,
+  callDuration,
+  type ApiCall,
   type CallItem,
   type CallNote,
   type CallRequest,
 } from './call.ts';
 import { CallLog } from './program-calls.ts';
-import { hasManyRegions } from '../cluster/questions.ts';
-import { fateOf, keysAsked } from './wire.ts';
+import { hasManyRegions } from '../cluster/selectors.ts';
+import { requestStatusOf, requestKeys } from './wire.ts';
 import { capital, clock, duration, nodeName } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 import { asSentence } from '../wording/line.ts';
 import { tsWord } from '../transactions/txn-words.ts';
-import { answerWords, subjectOf, writesOf } from './wire-words.ts';
+import { responseWords, subjectOf, writesOf } from './wire-words.ts';
 
 /** Returns the call's keys or pairs, such as `ann` or `ann = 70, bob = 130`. */
-export function callSubject({ requests }: Call): string {
+export function callSubject({ requests }: ApiCall): string {
   const own = requests.flatMap(({ part, exchange }) => (part === 'call' ? exchange.message : []));
   return writesOf(own) || subjectOf(own);
 }
 
-export function callAnswer(world: World, call: Call): string {
-  const fate = fateOfCall(call);
-  if (fate === 'open') return call.name === 'commit' ? t('not committed yet') : t('waiting…');
-  if (fate === 'ok' && call.name === 'begin') return t('started');
-  if (fate === 'ok' && call.name === 'commit') return t('committed');
-  const deciding = decidingOf(call).map(({ exchange }) => exchange);
-  if (fate === 'ok' && deciding.length > 1)
+export function callAnswer(world: World, call: ApiCall): string {
+  const status = callStatusOf(call);
+  if (status === 'open') return call.name === 'commit' ? t('not committed yet') : t('waiting…');
+  if (status === 'ok' && call.name === 'begin') return t('started');
+  if (status === 'ok' && call.name === 'commit') return t('committed');
+  const deciding = decidingRequests(call).map(({ exchange }) => exchange);
+  if (status === 'ok' && deciding.length > 1)
     return asksEveryStore(call)
       ? t('answered by {count} stores', { count: deciding.length })
       : t('answered by {count} Regions', { count: deciding.length });
-  const last = deciding.findLast((each) => fateOf(each) !== 'ok');
-  const told = last ?? (fate === 'ok' ? deciding.at(-1) : undefined);
-  return told === undefined ? t('rolled back') : answerWords(world, told);
+  const last = deciding.findLast((each) => requestStatusOf(each) !== 'ok');
+  const reported = last ?? (status === 'ok' ? deciding.at(-1) : undefined);
+  return reported === undefined ? t('rolled back') : responseWords(world, reported);
 }
 
 export const requestSubject = ({ exchange, isRetry }: CallRequest): string =>
   isRetry ? t('retry') : subjectOf([exchange.message]);
 
-export function requestAnswer(world: World, call: Call | null, request: CallRequest): string {
+export function requestAnswer(world: World, call: ApiCall | null, request: CallRequest): string {
   const { part, exchange } = request;
   if (part === 'start-ts')
     return t('start timestamp {ts}', { ts: tsWord(world, call?.startTs ?? 0) });
   const answer = exchange.answer?.type === 'pd-response' ? exchange.answer.answer : null;
   if (part === 'commit-ts' && answer?.type === 'tso' && answer.count === 1)
     return t('commit timestamp {ts}', { ts: tsWord(world, answer.timestamp) });
-  return answerWords(world, exchange);
+  return responseWords(world, exchange);
 }
 
 /** What happened to a node, without a period: `S1 was killed`. */
@@ -97,12 +97,12 @@ export function callsMatching(log: CallLog, filter: CallFilter, now: Micros): re
   const { key, slow, errors } = filter;
   if (key === '' && !slow && !errors) return log.items;
   const names = ({ exchange }: CallRequest): boolean =>
-    keysAsked(exchange.message).some((each) => printable(each).includes(key));
+    requestKeys(exchange.message).some((each) => printable(each).includes(key));
   return log.items.filter((item) =>
     item.type === 'note'
       ? slow || errors
-      : (!slow || tookOf(item, now) >= log.slow) &&
-        (!errors || hasTrouble(item)) &&
+      : (!slow || callDuration(item, now) >= log.slow) &&
+        (!errors || hasProblem(item)) &&
         (key === '' || item.requests.some(names)),
   );
 }
@@ -148,16 +148,16 @@ function itemLines(world: World, item: CallItem): string[] {
   ];
 }
 
-function callLine(world: World, item: Call): string {
+function callLine(world: World, item: ApiCall): string {
   const call = `${item.name} ${callSubject(item)}`.trim();
   const answer = callAnswer(world, item);
-  const time = duration(tookOf(item, world.at));
+  const time = duration(callDuration(item, world.at));
   return hasRetries(item)
     ? t('{call}: {answer} ({time}, with retries)', { call, answer, time })
     : t('{call}: {answer} ({time})', { call, answer, time });
 }
 
-function requestLine(world: World, call: Call, request: CallRequest): string {
+function requestLine(world: World, call: ApiCall, request: CallRequest): string {
   const { rpc, to, sentAt, endedAt } = request.exchange;
   return t('{request} to {node}: {answer} ({time})', {
     request: `${rpc} ${requestSubject(request)}`.trim(),

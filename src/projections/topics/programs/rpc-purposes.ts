@@ -1,7 +1,7 @@
 // Explains the purpose of each gRPC method that an external program can call.
 
 import { t } from '../../../language/translate.ts';
-import type { Exchange } from '../../state/program.ts';
+import type { ProgramRpc } from '../../state/program.ts';
 
 const PURPOSES: Readonly<Partial<Record<string, (rpc: string) => string>>> = {
   tso: (rpc) =>
@@ -64,7 +64,7 @@ const PURPOSES: Readonly<Partial<Record<string, (rpc: string) => string>>> = {
 };
 
 /** Returns a sentence such as `KvGet reads a key as it was…` */
-export function purposeOf({ rpc, message }: Exchange): string {
+export function purposeOf({ rpc, message }: ProgramRpc): string {
   if (message.type === 'txn-request' && message.context.read === 'stale')
     return t('{rpc} is a stale read, which any replica can answer alone up to its safe-ts.', {
       rpc,

@@ -8,10 +8,10 @@ import type { RawResponse, RegionError } from '../../../tikv/raftstore/message.t
 import type { PlainTxnError } from '../../../tikv/txn/error.ts';
 import type { TxnAnswer } from '../../../tikv/txn/message.ts';
 import type { TxnStatus } from '../../../tikv/txn/response.ts';
-import { keyErrorsIn, keysAsked, writesAsked } from './wire.ts';
+import { keyErrorsIn, requestKeys, requestWrites } from './wire.ts';
 import { journalWords } from '../journal/journal-sentences.ts';
 import { nodeName, shown, valueWord } from '../../state/format.ts';
-import type { Exchange } from '../../state/program.ts';
+import type { ProgramRpc } from '../../state/program.ts';
 import type { World } from '../../state/world.ts';
 import { firstFew, pairWords } from '../clients/request-words.ts';
 import { tsWord } from '../transactions/txn-words.ts';
@@ -21,7 +21,7 @@ const NAMED = 3;
 
 /** Returns the requested keys, such as `ann, bob`, or `from ann` for a range. */
 export function subjectOf(messages: readonly OutsideMessage[]): string {
-  const keys = [...new Set(messages.flatMap(keysAsked))];
+  const keys = [...new Set(messages.flatMap(requestKeys))];
   const isRange = messages.some((each) => 'request' in each && 'startKey' in each.request);
   if (!isRange) return firstFew(keys, NAMED, shown);
   const [start = ''] = keys;
@@ -30,7 +30,7 @@ export function subjectOf(messages: readonly OutsideMessage[]): string {
 
 /** Returns the writes, such as `ann = 70, bob = 130`. Empty if the requests write nothing. */
 export function writesOf(messages: readonly OutsideMessage[]): string {
-  const writes = [...new Map(messages.flatMap(writesAsked))];
+  const writes = [...new Map(messages.flatMap(requestWrites))];
   return firstFew(writes, NAMED, ([key, value]) =>
     value === null ? t('delete {keys}', { keys: shown(key) }) : pairWords(key, value),
   );
@@ -43,7 +43,7 @@ const SILENCES = {
 } as const;
 
 /** Summarizes the response, as in `NotLeader: try S2` or `both keys are locked`. */
-export function answerWords(world: World, exchange: Exchange): string {
+export function responseWords(world: World, exchange: ProgramRpc): string {
   const { answer, silence, message } = exchange;
   if (answer === null) return silence === null ? t('waiting…') : SILENCES[silence]();
   if (answer.type === 'pd-response') return pdWords(world, answer.answer);
@@ -52,7 +52,7 @@ export function answerWords(world: World, exchange: Exchange): string {
   if (error !== undefined) return keyErrorShort(error);
   return answer.type === 'kv-response'
     ? rawWords(answer.result.response)
-    : txnWords(answer.result.response, keysAsked(message).length);
+    : txnWords(answer.result.response, requestKeys(message).length);
 }
 
 function pdWords(world: World, answer: PdAnswer): string {

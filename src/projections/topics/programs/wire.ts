@@ -7,13 +7,13 @@ import { keyOfBound } from '../../../tikv/raftstore/key-space.ts';
 import type { RawResponse, RegionError } from '../../../tikv/raftstore/message.ts';
 import type { PlainTxnError } from '../../../tikv/txn/error.ts';
 import type { TxnAnswer } from '../../../tikv/txn/message.ts';
-import type { Exchange } from '../../state/program.ts';
+import type { ProgramRpc } from '../../state/program.ts';
 import { keysIn } from '../network/message-kind.ts';
 
 type Sent = Extract<OutsideEvent, { type: 'client/outside-sent' }>;
-export type Ending = Exclude<OutsideEvent, Sent>;
+export type RequestEndEvent = Exclude<OutsideEvent, Sent>;
 
-export const exchangeOf = ({ op, to, rpc, message }: Sent, at: Micros): Exchange => ({
+export const exchangeOf = ({ op, to, rpc, message }: Sent, at: Micros): ProgramRpc => ({
   op,
   to,
   rpc,
@@ -24,13 +24,13 @@ export const exchangeOf = ({ op, to, rpc, message }: Sent, at: Micros): Exchange
   silence: null,
 });
 
-export const endedBy = (exchange: Exchange, event: Ending, at: Micros): Exchange =>
+export const endedBy = (exchange: ProgramRpc, event: RequestEndEvent, at: Micros): ProgramRpc =>
   event.type === 'client/outside-answered'
     ? { ...exchange, endedAt: at, answer: event.answer }
     : { ...exchange, endedAt: at, silence: event.why };
 
 /** The keys that a request names. For a range, that is its first key. */
-export function keysAsked(message: OutsideMessage): readonly Bytes[] {
+export function requestKeys(message: OutsideMessage): readonly Bytes[] {
   if (message.type === 'pd-request') {
     const key = 'key' in message.call ? keyOfBound(message.call.key)?.key : undefined;
     return key === undefined ? [] : [key];
@@ -39,7 +39,9 @@ export function keysAsked(message: OutsideMessage): readonly Bytes[] {
 }
 
 /** Returns a request's writes. A null value is a delete. */
-export function writesAsked(message: OutsideMessage): readonly (readonly [Bytes, Bytes | null])[] {
+export function requestWrites(
+  message: OutsideMessage,
+): readonly (readonly [Bytes, Bytes | null])[] {
   if (message.type === 'pd-request') return [];
   const { request } = message;
   if ('value' in request) return [[request.key, request.value]];
@@ -51,7 +53,7 @@ export function writesAsked(message: OutsideMessage): readonly (readonly [Bytes,
 }
 
 /** The start timestamp of the transaction that a request reads for or acts on. */
-export function startTsAsked(message: OutsideMessage): number | null {
+export function requestStartTs(message: OutsideMessage): number | null {
   if (message.type !== 'txn-request') return null;
   const { request } = message;
   if ('version' in request) return request.version === 'max' ? null : request.version;
@@ -61,7 +63,7 @@ export function startTsAsked(message: OutsideMessage): number | null {
 }
 
 /** The Region that a request goes to, or that PD has named in its answer. */
-export function regionAsked({ message, answer }: Exchange): RegionId | null {
+export function requestRegion({ message, answer }: ProgramRpc): RegionId | null {
   if (message.type !== 'pd-request') return message.context.regionId;
   if (answer?.type !== 'pd-response') return null;
   if ('regions' in answer.answer) return answer.answer.regions[0]?.region.id ?? null;
@@ -69,22 +71,22 @@ export function regionAsked({ message, answer }: Exchange): RegionId | null {
 }
 
 /** The leader that PD has named in its answer to a lookup: null if it knew none, undefined for any other exchange. */
-export function leaderNamed({ answer }: Exchange): NodeId | null | undefined {
+export function leaderNamed({ answer }: ProgramRpc): NodeId | null | undefined {
   if (answer?.type !== 'pd-response' || !('region' in answer.answer && 'leader' in answer.answer))
     return undefined;
   const { leader } = answer.answer;
   return leader === null ? null : storeNode(leader.storeId);
 }
 
-export const regionErrorIn = ({ answer }: Exchange): RegionError | null =>
+export const regionErrorIn = ({ answer }: ProgramRpc): RegionError | null =>
   answer !== null && answer.type !== 'pd-response' && !answer.result.ok
     ? answer.result.error
     : null;
 
-export const txnAnswerIn = ({ answer }: Exchange): TxnAnswer | null =>
+export const txnAnswerIn = ({ answer }: ProgramRpc): TxnAnswer | null =>
   answer?.type === 'txn-response' && answer.result.ok ? answer.result.response : null;
 
-export const keyErrorsIn = (exchange: Exchange): readonly PlainTxnError[] =>
+export const keyErrorsIn = (exchange: ProgramRpc): readonly PlainTxnError[] =>
   errorsIn(txnAnswerIn(exchange));
 
 export function errorsIn(answer: TxnAnswer | RawResponse | null): readonly PlainTxnError[] {
@@ -102,9 +104,9 @@ const RETRIED: ReadonlySet<PlainTxnError['kind']> = new Set([
 ]);
 
 /** `retry` means that the request did not get through and may be resent. `error` means that the program gets an error. */
-export type Fate = 'open' | 'ok' | 'retry' | 'error';
+export type RequestStatus = 'open' | 'ok' | 'retry' | 'error';
 
-export function fateOf(exchange: Exchange): Fate {
+export function requestStatusOf(exchange: ProgramRpc): RequestStatus {
   const { endedAt, answer } = exchange;
   if (endedAt === null) return 'open';
   if (answer === null) return 'retry';

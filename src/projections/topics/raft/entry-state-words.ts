@@ -1,7 +1,7 @@
 // Short labels for the states that a log entry goes through on a replica.
 
 import { t } from '../../../language/translate.ts';
-import type { EntryState } from './entry.ts';
+import type { EntryState } from './entry-state.ts';
 
 export const STATE_WORDS: Readonly<Record<EntryState, () => string>> = {
   missing: () => t('missing'),

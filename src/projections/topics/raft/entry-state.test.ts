@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import type { Replica } from '../../state/raft.ts';
 import { entryStateWords } from './entry-words.ts';
-import { entryState } from './entry.ts';
+import { entryState } from './entry-state.ts';
 
 test('a destroyed store has no entry any more, whatever it had applied', async () => {
   const lab = await labOf(7);

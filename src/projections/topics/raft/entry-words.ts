@@ -3,7 +3,7 @@
 import { byType, type ByType } from '../../../base/by-type.ts';
 import { t } from '../../../language/translate.ts';
 import type { EntryContent } from '../../../tikv/raftstore/event.ts';
-import { entryState } from './entry.ts';
+import { entryState } from './entry-state.ts';
 import { entryAt } from '../../state/log-window.ts';
 import type { Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';

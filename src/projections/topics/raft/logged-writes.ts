@@ -6,9 +6,9 @@ import type { LogEntry, Replica } from '../../state/raft.ts';
 import { writesIn } from '../../state/recovery.ts';
 import { rawRowsIn } from '../../state/stored.ts';
 import type { StableWorld } from '../../state/world.ts';
-import { lastIndexOf } from './entry.ts';
+import { lastIndexOf } from './entry-state.ts';
 
-export interface Written {
+export interface LoggedWrite {
   /** Null after a delete. */
   readonly value: Bytes | null;
   /** The last entry that changed the key. */
@@ -27,8 +27,8 @@ export function loggedWrites(
   world: StableWorld,
   { store }: Replica,
   entries: readonly LogEntry[],
-): Map<Bytes, Written> {
-  const written = new Map<Bytes, Written>();
+): Map<Bytes, LoggedWrite> {
+  const written = new Map<Bytes, LoggedWrite>();
   for (const entry of entries) {
     const { content } = entry;
     for (const [key, value] of writesIn(content)) written.set(key, { value, entry });

@@ -4,9 +4,9 @@ import type { JournalRecord } from '../../../sim/record.ts';
 import { storeNode, type Micros, type PeerId, type RegionId } from '../../../tikv/ids.ts';
 import type { Region } from '../../../tikv/raftstore/region.ts';
 import { ROLE_AFTER, type ReplicaState, type Role } from '../../state/raft.ts';
-import { termSpans } from '../cluster/questions.ts';
+import { termSpans } from '../cluster/selectors.ts';
 import { having, isOf, last, latest } from '../journal/search.ts';
-import type { Asked, Limit, Member, RecordOf } from '../journal/search.ts';
+import type { Query, Limit, ReplicaRef, RecordOf } from '../journal/search.ts';
 import { stateFrom } from '../cluster/replica-state.ts';
 import { peerName } from '../cluster/region.ts';
 import { nodeName } from '../../state/format.ts';
@@ -15,16 +15,20 @@ type RoleChange = keyof typeof ROLE_AFTER;
 const ROLE_CHANGES = Object.keys(ROLE_AFTER) as RoleChange[];
 
 /** The record with which a replica took its newest role. */
-export const lastRole = (asked: Asked, member: Member, limit: Limit): RecordOf<RoleChange> | null =>
-  latest(ROLE_CHANGES.map((type) => last(asked, type, limit, isOf(member))));
+export const lastRole = (
+  query: Query,
+  member: ReplicaRef,
+  limit: Limit,
+): RecordOf<RoleChange> | null =>
+  latest(ROLE_CHANGES.map((type) => last(query, type, limit, isOf(member))));
 
 export const lastStart = (
-  asked: Asked,
-  { store, region }: Member,
+  query: Query,
+  { store, region }: ReplicaRef,
   limit: Limit,
 ): RecordOf<'raftstore/peer-started'> | null =>
   last(
-    asked,
+    query,
     'raftstore/peer-started',
     limit,
     ({ id, event }) => id.node === store && event.region.id === region,
@@ -34,70 +38,70 @@ const isAfter = (record: JournalRecord | null, ...others: (JournalRecord | null)
   record !== null && latest([record, ...others]) === record;
 
 /** Returns the Region as this store knew it then, or as it is now if those records are gone. */
-export function regionAt(asked: Asked, member: Member, limit: Limit): Region | undefined {
+export function regionAt(query: Query, member: ReplicaRef, limit: Limit): Region | undefined {
   const known = latest(
     (['raftstore/region-changed', 'raftstore/snapshot-installed'] as const).map((type) =>
-      last(asked, type, limit, isOf(member)),
+      last(query, type, limit, isOf(member)),
     ),
   );
-  const started = lastStart(asked, member, limit);
+  const started = lastStart(query, member, limit);
   if (isAfter(started, known)) return started?.event.region;
-  return known?.event.to ?? asked.world.regions[member.region]?.region;
+  return known?.event.to ?? query.world.regions[member.region]?.region;
 }
 
 /** Like `peerName`, but also finds the store of a peer that has since been removed or merged away. */
-export function pastPeerName(asked: Asked, region: RegionId, peer: PeerId): string {
+export function pastPeerName(query: Query, region: RegionId, peer: PeerId): string {
   const started = last(
-    asked,
+    query,
     'raftstore/peer-started',
-    asked.world.at,
+    query.world.at,
     ({ event }) => event.peer === peer && event.region.id === region,
   );
-  return started === null ? peerName(asked.world, region, peer) : nodeName(started.id.node);
+  return started === null ? peerName(query.world, region, peer) : nodeName(started.id.node);
 }
 
 /** A store's state for a Region at `at`: just before record `n` if that is set, and otherwise after the whole instant. */
-export interface PastState extends Member {
+export interface PastState extends ReplicaRef {
   readonly state: ReplicaState;
   readonly at: Micros;
   readonly n: number | null;
 }
 
-const LIFE = ['node/booted', 'node/killed', 'node/destroyed', 'node/panicked'] as const;
-const BIRTH_AND_END = ['raftstore/peer-created', 'raftstore/peer-destroyed'] as const;
+const LIFECYCLE = ['node/booted', 'node/killed', 'node/destroyed', 'node/panicked'] as const;
+const PEER_LIFECYCLE = ['raftstore/peer-created', 'raftstore/peer-destroyed'] as const;
 
-export function stateAt(asked: Asked, member: Member, limit: Limit): PastState {
+export function stateAt(query: Query, member: ReplicaRef, limit: Limit): PastState {
   const { store, region } = member;
   const { at, n } = typeof limit === 'number' ? { at: limit, n: null } : limit;
   const isOurs = isOf(member);
-  const life = latest(LIFE.map((type) => last(asked, type, limit, having({ node: store }))));
-  const opened = last(asked, 'raftstore/store-started', limit, having({}, store));
-  const started = lastStart(asked, member, limit);
-  const [created = null, destroyed = null] = BIRTH_AND_END.map((type) =>
-    last(asked, type, limit, isOurs),
+  const life = latest(LIFECYCLE.map((type) => last(query, type, limit, having({ node: store }))));
+  const opened = last(query, 'raftstore/store-started', limit, having({}, store));
+  const started = lastStart(query, member, limit);
+  const [created = null, destroyed = null] = PEER_LIFECYCLE.map((type) =>
+    last(query, type, limit, isOurs),
   );
   const made = latest([started, created]);
   // A replica may be older than every record that is kept.
-  const isOld = made === null && destroyed === null && (life?.n ?? -1) < asked.records.wholeFrom;
-  const present = asked.world.replicas[store]?.[region];
+  const isOld = made === null && destroyed === null && (life?.n ?? -1) < query.records.wholeFrom;
+  const present = query.world.replicas[store]?.[region];
   const exists = isOld ? present !== undefined : isAfter(made, destroyed, life);
-  const change = lastRole(asked, member, limit);
-  const role = change === null ? roleOnTimeline(asked, member, at) : ROLE_AFTER[change.event.type];
-  const transfer = last(asked, 'raft/transfer-started', limit, isOurs);
-  const peers = regionAt(asked, member, limit)?.peers ?? [];
+  const change = lastRole(query, member, limit);
+  const role = change === null ? roleOnTimeline(query, member, at) : ROLE_AFTER[change.event.type];
+  const transfer = last(query, 'raft/transfer-started', limit, isOurs);
+  const peers = regionAt(query, member, limit)?.peers ?? [];
   const state = stateFrom({
     isDown: life !== null && life.event.type !== 'node/booted',
     isStarting: isAfter(life, opened),
     role: exists ? (change === null || isAfter(change, life, destroyed) ? role : 'follower') : null,
     hasData: isOld ? present?.initialized === true : made === started && peers.length > 0,
     isLearner: peers.some((peer) => storeNode(peer.storeId) === store && peer.role === 'Learner'),
-    isTransferring: isAfter(transfer, change, last(asked, 'raft/transfer-aborted', limit, isOurs)),
+    isTransferring: isAfter(transfer, change, last(query, 'raft/transfer-aborted', limit, isOurs)),
   });
   return { store, region, state, at, n };
 }
 
 /** The timeline remembers a leader whose election is no longer on record. */
-function roleOnTimeline({ world }: Asked, { store, region }: Member, at: Micros): Role {
+function roleOnTimeline({ world }: Query, { store, region }: ReplicaRef, at: Micros): Role {
   const hasLed = termSpans(world, region).some(
     ({ leader, leaderFrom, leaderTo }) =>
       leader === store && (leaderFrom ?? at) < at && at < (leaderTo ?? Infinity),
@@ -106,7 +110,7 @@ function roleOnTimeline({ world }: Asked, { store, region }: Member, at: Micros)
 }
 
 /** Returns the state of the store that wrote this record, at the time it wrote it. */
-export const stateBehind = (
-  asked: Asked,
+export const stateAtRecord = (
+  query: Query,
   record: JournalRecord & { readonly event: { readonly region: RegionId } },
-): PastState => stateAt(asked, { store: record.id.node, region: record.event.region }, record);
+): PastState => stateAt(query, { store: record.id.node, region: record.event.region }, record);

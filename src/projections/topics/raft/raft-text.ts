@@ -5,9 +5,9 @@ import { t } from '../../../language/translate.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import type { Operation } from '../../state/clients.ts';
 import { operationStatus } from '../clients/operation-status.ts';
-import { rangeWords } from '../cluster/region.ts';
+import { regionRangeWords } from '../cluster/region.ts';
 import { entryAt } from '../../state/log-window.ts';
-import { isAlive, isPaused, leaderOf, replicasOf } from '../cluster/questions.ts';
+import { isAlive, isPaused, leaderOf, replicasOf } from '../cluster/selectors.ts';
 import type { Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
 import { contentWords, entryStateWords } from './entry-words.ts';
@@ -15,7 +15,7 @@ import { endedWords } from '../clients/outcome-words.ts';
 import { requestWords } from '../clients/request-words.ts';
 import { capital, clock, listed, nodeName, series, shown } from '../../state/format.ts';
 import { ageWords, isStaleRead } from '../transactions/staleness.ts';
-import { standingWord } from './replica-words.ts';
+import { roleLabel } from './replica-words.ts';
 
 const unknown = (region: RegionId): string =>
   t('No store has a replica of Region {region}.', { region });
@@ -31,7 +31,7 @@ export function raftRegionText(world: World, region: RegionId): string {
       ? t('Region {region}', { region })
       : t('Region {region}, keys {range}, epoch {confVer}/{version}', {
           region,
-          range: rangeWords(known),
+          range: regionRangeWords(known),
           confVer: known.epoch.confVer,
           version: known.epoch.version,
         }),
@@ -51,7 +51,7 @@ function replicaLine(world: World, replica: Replica): string {
       lastIndex: disk.lastIndex,
     });
   const facts = [
-    standingWord(role),
+    roleLabel(role),
     ...(isPaused(world, store) ? [t('paused')] : []),
     t('term {term}', { term }),
     vote === 0

@@ -19,10 +19,10 @@ export const asksForVotes = (status: string): boolean =>
   status === 'candidate' || status === 'pre-candidate';
 
 /** The status shown on a replica's card, which distinguishes more cases than the drawing does. */
-export type Standing = ReplicaStatus | 'snapshot' | 'leaving' | 'new-voter' | 'paused';
+export type DetailedStatus = ReplicaStatus | 'snapshot' | 'leaving' | 'new-voter' | 'paused';
 
 /** Returns a running replica's role. For a follower, a snapshot or membership change in progress takes precedence. */
-export function roleOf(replica: Replica): Standing {
+export function roleOf(replica: Replica): DetailedStatus {
   const status = replicaStatus(replica, true);
   if (status !== 'follower' && status !== 'learner') return status;
   const { members, peer, arriving, installing } = replica;
@@ -33,7 +33,7 @@ export function roleOf(replica: Replica): Standing {
 }
 
 /** A store that is down or paused shows that instead of its replica's role. */
-export function standingOf(world: World, replica: Replica): Standing {
+export function detailedStatusOf(world: World, replica: Replica): DetailedStatus {
   const { kind } = storeStatus(world, replica.store);
   if (kind === 'down' || kind === 'destroyed') return 'down';
   return kind === 'paused' ? kind : roleOf(replica);

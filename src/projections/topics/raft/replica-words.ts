@@ -1,9 +1,9 @@
 // Short labels for a replica's status, as shown on cards and in rows.
 
 import { t } from '../../../language/translate.ts';
-import type { Standing } from './replica-status.ts';
+import type { DetailedStatus } from './replica-status.ts';
 
-const WORDS: Readonly<Record<Standing, () => string>> = {
+const WORDS: Readonly<Record<DetailedStatus, () => string>> = {
   leader: () => t('leader'),
   follower: () => t('follower'),
   candidate: () => t('candidate'),
@@ -17,8 +17,8 @@ const WORDS: Readonly<Record<Standing, () => string>> = {
   paused: () => t('paused'),
 };
 
-export const standingWord = (standing: Standing): string => WORDS[standing]();
+export const roleLabel = (status: DetailedStatus): string => WORDS[status]();
 
 /** The same word for a narrow card or row. */
-export const shortStandingWord = (standing: Standing): string =>
-  standing === 'pre-candidate' ? t('pre-cand.') : standingWord(standing);
+export const shortRoleLabel = (status: DetailedStatus): string =>
+  status === 'pre-candidate' ? t('pre-cand.') : roleLabel(status);

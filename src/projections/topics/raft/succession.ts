@@ -2,25 +2,25 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { LeaderGap, Stranded } from '../../state/activity.ts';
+import type { LeaderlessPeriod, StrandedWrites } from '../../state/activity.ts';
 import type { LogEntry, Replica } from '../../state/raft.ts';
 import { linkKey, type World } from '../../state/world.ts';
-import { termSpans } from '../cluster/questions.ts';
+import { termSpans } from '../cluster/selectors.ts';
 import { reachesMajority } from '../cluster/region-map.ts';
 
 /** Call this just before `successor` takes over. Returns null if the previous leader could have continued. */
 export function leaderGap(
   world: World,
   region: RegionId,
-  heir: NodeId,
+  successor: NodeId,
   to: Micros,
-): LeaderGap | null {
+): LeaderlessPeriod | null {
   const last = termSpans(world, region).findLast(({ leader }) => leader !== null);
   const old = world.nodes[last?.leader ?? ''];
   if (last === undefined || old === undefined) return null;
   const links = reachesMajority(world, region, old.id)
     ? []
-    : [linkKey(old.id, heir), linkKey(heir, old.id)];
+    : [linkKey(old.id, successor), linkKey(successor, old.id)];
   const failedAt = Math.min(
     old.status === 'up' ? Infinity : old.since,
     ...links.map((link) => world.links[link]?.cutSince ?? Infinity),
@@ -35,7 +35,10 @@ function keysOf({ content }: LogEntry): readonly Bytes[] {
   return 'key' in content ? [content.key] : [];
 }
 
-export function strandedOn(world: World, { store, region, log, commit }: Replica): Stranded | null {
+export function strandedOn(
+  world: World,
+  { store, region, log, commit }: Replica,
+): StrandedWrites | null {
   const { term = 0 } = log.entries.at(-1) ?? {};
   const [own, next] = termSpans(world, region).filter(
     (span) => span.leader !== null && span.term >= term,

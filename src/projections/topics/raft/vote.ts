@@ -3,7 +3,7 @@
 import type { Campaign } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
 import type { RegionId, NodeId } from '../../../tikv/ids.ts';
-import { canDecide, replicasOf } from '../cluster/questions.ts';
+import { canDecide, replicasOf } from '../cluster/selectors.ts';
 import { reaches } from '../cluster/region-map.ts';
 
 /** Returns the stores that have voted for a candidate, including the candidate itself. */
@@ -17,12 +17,12 @@ export function tiedCandidates(world: World, region: RegionId, term: number): No
   const voted = replicasOf(world, region).filter((each) => each.term === term && each.vote !== 0);
   const candidates = voted.filter(({ role }) => role === 'candidate').map(({ store }) => store);
   const isOutvoted = (candidate: NodeId): boolean => {
-    const hears = (store: NodeId): boolean => reaches(world, candidate, store);
-    const mayBack = (store: NodeId): boolean => {
+    const canReach = (store: NodeId): boolean => reaches(world, candidate, store);
+    const mayVoteFor = (store: NodeId): boolean => {
       const choice = voted.find((each) => each.store === store)?.votedFor;
-      return choice === undefined ? hears(store) : choice === candidate;
+      return choice === undefined ? canReach(store) : choice === candidate;
     };
-    return !canDecide(world, region, mayBack) && canDecide(world, region, hears);
+    return !canDecide(world, region, mayVoteFor) && canDecide(world, region, canReach);
   };
   const isOpen = voted.every(({ role }) => role !== 'leader');
   return isOpen && candidates.length > 1 && candidates.every(isOutvoted) ? candidates : [];

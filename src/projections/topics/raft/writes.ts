@@ -3,10 +3,10 @@
 import type { Bytes } from '../../../base/bytes.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { entryAt } from '../../state/log-window.ts';
-import { replicasOf } from '../cluster/questions.ts';
+import { replicasOf } from '../cluster/selectors.ts';
 import type { LogEntry, Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
-import { entryState } from './entry.ts';
+import { entryState } from './entry-state.ts';
 
 export interface RecentWrite {
   readonly key: Bytes;

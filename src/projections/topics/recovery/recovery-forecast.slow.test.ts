@@ -2,7 +2,7 @@
 
 // @ci
 import { expect, test } from 'vitest';
-import { valueIn } from '../clients/unseen.ts';
+import { valueIn } from '../clients/other-key-space.ts';
 import { endedWords } from '../clients/outcome-words.ts';
 import { operationHistoryOf } from '../../../sim/judges/operation-history.ts';
 import { checkLinearizable } from '../../../sim/judges/linearizable.ts';

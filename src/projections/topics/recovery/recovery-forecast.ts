@@ -10,7 +10,7 @@ import type { Operation } from '../../state/clients.ts';
 import { lacksWithin, writesIn, type AppliedEntry } from '../../state/recovery.ts';
 import type { World } from '../../state/world.ts';
 import { isCatchingUp, storeAtRisk } from './recovery-risks.ts';
-import { rescuesOf, type Rescue } from './recovery-survivors.ts';
+import { recoveredRangesOf, type RecoveredRange } from './recovery-survivors.ts';
 import { forecastTransactions, type TxnForecast } from './recovery-transactions.ts';
 
 /** A key and its value. A null value is a delete. */
@@ -86,19 +86,19 @@ export const transactionsHarmedIn = (
   { transactions }: RecoveryForecast,
   region: Region,
 ): TxnForecast[] =>
-  transactions.filter(({ lost, undecided, lostLocks, standing }) =>
-    [...lost, ...lostLocks, ...(standing === 'confirmed' ? undecided : [])].some((key) =>
+  transactions.filter(({ lost, undecided, lostLocks, standing: status }) =>
+    [...lost, ...lostLocks, ...(status === 'confirmed' ? undecided : [])].some((key) =>
       regionHolds(region, boundOf('txn', key)),
     ),
   );
 
-const holds = ({ region }: Rescue, space: KeySpace, key: Bytes): boolean =>
+const holds = ({ region }: RecoveredRange, space: KeySpace, key: Bytes): boolean =>
   regionHolds(region, boundOf(space, key));
 
 export function forecastRecovery(world: World, named: readonly StoreId[]): RecoveryForecast {
-  const buried = Object.values(world.pd.stores).filter(({ state }) => state === 'Tombstone');
-  const gone = [...named, ...buried.map(({ id }) => id)];
-  const rescues = rescuesOf(world, gone);
+  const tombstones = Object.values(world.pd.stores).filter(({ state }) => state === 'Tombstone');
+  const gone = [...named, ...tombstones.map(({ id }) => id)];
+  const rescues = recoveredRangesOf(world, gone);
   const transactions = forecastTransactions(world, rescues);
   const ofTxns = transactions.flatMap((txn) => confirmedWritesLost(world, txn));
   return {
@@ -114,7 +114,7 @@ export function forecastRecovery(world: World, named: readonly StoreId[]): Recov
 
 function forecastRegion(
   world: World,
-  rescue: Rescue,
+  rescue: RecoveredRange,
   ofTxns: readonly LostWrite[],
   gone: readonly StoreId[],
 ): RegionForecast {
@@ -213,9 +213,12 @@ function appearingIn(
   return writes;
 }
 
-function confirmedWritesLost(world: World, { standing, startTs, lost }: TxnForecast): LostWrite[] {
+function confirmedWritesLost(
+  world: World,
+  { standing: status, startTs, lost }: TxnForecast,
+): LostWrite[] {
   const txn = world.transactions.list.find((each) => each.startTs === startTs);
-  if (txn === undefined || standing !== 'confirmed') return [];
+  if (txn === undefined || status !== 'confirmed') return [];
   const { name, client, endedAt } = txn;
   const confirmedAt = endedAt ?? 0;
   return txn.buffer

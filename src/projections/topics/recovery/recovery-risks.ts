@@ -12,14 +12,14 @@ import { isOn } from '../../../tikv/rules/decide.ts';
 import type { Replica } from '../../state/raft.ts';
 import { isRecovering } from '../../state/recovery.ts';
 import type { World } from '../../state/world.ts';
-import { startsFromDisk, type Rescue } from './recovery-survivors.ts';
+import { startsFromDisk, type RecoveredRange } from './recovery-survivors.ts';
 
 /**
  * Returns the store that could still delete the last copy of the keys in `rescue`, or null if there is no such risk.
  */
 export function storeAtRisk(
   world: World,
-  rescue: Rescue,
+  rescue: RecoveredRange,
   failed: readonly StoreId[],
 ): NodeId | null {
   const { store, holder = store } = rescue;
@@ -28,7 +28,11 @@ export function storeAtRisk(
   return holder !== store || isAtRisk(world, rescue, failed) ? holder : null;
 }
 
-function isAtRisk(world: World, { store, region }: Rescue, failed: readonly StoreId[]): boolean {
+function isAtRisk(
+  world: World,
+  { store, region }: RecoveredRange,
+  failed: readonly StoreId[],
+): boolean {
   const replica = store === null ? undefined : world.replicas[store]?.[region.id];
   if (replica === undefined || isAcknowledged(world, failed)) return false;
   const newest = world.regions[region.id]?.region;

@@ -19,7 +19,7 @@ import type { Replica } from '../../state/raft.ts';
 import { isRecovering, lacksWithin, type SurvivingLog } from '../../state/recovery.ts';
 import type { World } from '../../state/world.ts';
 
-export interface Rescue {
+export interface RecoveredRange {
   readonly region: Region;
   /** Null if no replica is left. */
   readonly store: NodeId | null;
@@ -102,7 +102,7 @@ function reportsOf(world: World, failed: readonly StoreId[]) {
 }
 
 /** The key ranges that a recovery has to bring back, in key order. */
-export function rescuesOf(world: World, failed: readonly StoreId[]): Rescue[] {
+export function recoveredRangesOf(world: World, failed: readonly StoreId[]): RecoveredRange[] {
   const reports = reportsOf(world, failed);
   const newest = newestRegions(reports.survivors);
   const lost = lostRegions(reports);
@@ -119,7 +119,7 @@ export function rescuesOf(world: World, failed: readonly StoreId[]): Rescue[] {
     { best, tail }: (typeof chosen)[number],
     region: Region,
     logged: Region,
-  ): Rescue => ({
+  ): RecoveredRange => ({
     region,
     store: storeNode(best.store),
     log: { region: logged, applied: best.applied, tail: tail.terms },
@@ -127,7 +127,7 @@ export function rescuesOf(world: World, failed: readonly StoreId[]): Rescue[] {
     mergesInto: null,
     isSalvaged: false,
   });
-  const whole = chosen.map((own): Rescue => {
+  const complete = chosen.map((own): RecoveredRange => {
     const { region } = own;
     const target = chosen.find(({ tail }) => tail.sources.includes(region.id));
     if (target === undefined) return from(own, region, region);
@@ -135,12 +135,12 @@ export function rescuesOf(world: World, failed: readonly StoreId[]): Rescue[] {
     const { id } = target.region;
     return { ...from(target, region, { ...afterPrepare(region), id }), mergesInto: id };
   });
-  const needed = whole.filter(
+  const needed = complete.filter(
     (rescue) => lost.some(({ id }) => id === rescue.region.id) || isOutrun(world, rescue, failed),
   );
   const { remnants, holes } = remnantsOf(reports);
   const salvaged = remnants.flatMap(({ holder, ranges, mayCatchUp }) =>
-    ranges.map((range): Rescue => {
+    ranges.map((range): RecoveredRange => {
       const region = { ...holder.region, ...range };
       const leading = chosen.find((each) => each.region.id === region.id);
       if (mayCatchUp && leading !== undefined)
@@ -149,12 +149,12 @@ export function rescuesOf(world: World, failed: readonly StoreId[]): Rescue[] {
       return { ...from(own, region, holder.region), isSalvaged: true };
     }),
   );
-  const empty = holes.map((hole): Rescue => {
+  const empty = holes.map((hole): RecoveredRange => {
     const region = { ...unknownRegion(0), ...hole };
     return { region, store: null, log: null, pending: [], mergesInto: null, isSalvaged: false };
   });
   // What is left belongs to a chosen survivor that has yet to apply the split that takes these keys away.
-  const placed = [...whole, ...salvaged, ...empty].map(({ region }) => region);
+  const placed = [...complete, ...salvaged, ...empty].map(({ region }) => region);
   const unsplit = chosen.flatMap((own) =>
     partsOutside(own.best.region, placed).map((part) => from(own, part, own.best.region)),
   );
@@ -164,7 +164,11 @@ export function rescuesOf(world: World, failed: readonly StoreId[]): Rescue[] {
 }
 
 /** The survivors may still be counting on a majority that a membership change in their logs takes away. */
-function isOutrun(world: World, { region, log }: Rescue, failed: readonly StoreId[]): boolean {
+function isOutrun(
+  world: World,
+  { region, log }: RecoveredRange,
+  failed: readonly StoreId[],
+): boolean {
   const current = world.regions[region.id]?.region;
   return (
     (current !== undefined && !canElect(current, failed)) ||

@@ -7,10 +7,10 @@ import type { NodeId } from '../../../tikv/ids.ts';
 import type { EntryContent } from '../../../tikv/raftstore/event.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { regionHolds } from '../../../tikv/raftstore/region.ts';
-import type { Transaction, TxnCall, TxnPhase } from '../../state/mvcc.ts';
+import type { TrackedTxn, TxnCall, TxnPhase } from '../../state/mvcc.ts';
 import { lacks, type AppliedEntry } from '../../state/recovery.ts';
 import type { World } from '../../state/world.ts';
-import type { Rescue } from './recovery-survivors.ts';
+import type { RecoveredRange } from './recovery-survivors.ts';
 
 /** A transaction that a recovery harms. Each key that it writes is in `kept`, `lost` or `undecided`. */
 export interface TxnForecast {
@@ -59,7 +59,10 @@ interface KeyState {
   readonly isCollected: boolean;
 }
 
-export function forecastTransactions(world: World, rescues: readonly Rescue[]): TxnForecast[] {
+export function forecastTransactions(
+  world: World,
+  rescues: readonly RecoveredRange[],
+): TxnForecast[] {
   if (rescues.length === 0) return [];
   const entries = world.recovery.applied.filter(({ content }) => content.type === 'txn');
   return world.transactions.list.flatMap((txn) => {
@@ -76,10 +79,10 @@ export function forecastTransactions(world: World, rescues: readonly Rescue[]): 
 }
 
 interface Place {
-  readonly txn: Transaction;
+  readonly txn: TrackedTxn;
   readonly key: Bytes;
   readonly entries: readonly AppliedEntry[];
-  readonly rescues: readonly Rescue[];
+  readonly rescues: readonly RecoveredRange[];
 }
 
 function stateOf(world: World, { txn, key, entries, rescues }: Place): KeyState {
@@ -123,7 +126,7 @@ function stateOf(world: World, { txn, key, entries, rescues }: Place): KeyState 
  */
 function withRollbackMarks(
   contents: readonly EntryContent[],
-  { startTs }: Transaction,
+  { startTs }: TrackedTxn,
   key: Bytes,
 ): EntryContent[] {
   const isOverlapping = (content: EntryContent): content is TxnContent =>
@@ -135,7 +138,7 @@ function withRollbackMarks(
 }
 
 /** Returns the key's state in the transaction before the oldest remembered entry. */
-function forgottenMark({ recovery }: World, txn: Transaction, key: Bytes): Mark {
+function forgottenMark({ recovery }: World, txn: TrackedTxn, key: Bytes): Mark {
   const since = recovery.applied[0]?.at ?? Infinity;
   const known = txn.keys.find((each) => each.key === key);
   if (known === undefined) return 'none';
@@ -147,8 +150,8 @@ function forgottenMark({ recovery }: World, txn: Transaction, key: Bytes): Mark 
 }
 
 /** Returns what a client would conclude on finding one of the surviving locks after it has expired. */
-function verdictOn(
-  txn: Transaction,
+function resolutionOf(
+  txn: TrackedTxn,
   states: readonly KeyState[],
 ): 'commit' | 'rollback' | 'either' {
   const primary = states.find(({ key }) => key === txn.primary);
@@ -169,7 +172,7 @@ function verdictOn(
 /** Whether the client has received, or may still receive, a success for its latest request of this kind on the key. */
 function answerTo(
   world: World,
-  { client, calls }: Transaction,
+  { client, calls }: TrackedTxn,
   does: TxnCall['does'],
   key: Bytes,
 ): 'heard' | 'coming' | 'none' {
@@ -189,7 +192,7 @@ function answerTo(
 }
 
 /** Whether a request that would write or commit one of its locks is still on its way to a store that runs. */
-const isUnderWay = ({ flights, nodes }: World, { startTs }: Transaction): boolean =>
+const isUnderWay = ({ flights, nodes }: World, { startTs }: TrackedTxn): boolean =>
   [...flights, ...Object.values(nodes).flatMap(({ waiting }) => waiting)].some(
     ({ doomed, message }) =>
       doomed === null &&
@@ -198,7 +201,7 @@ const isUnderWay = ({ flights, nodes }: World, { startTs }: Transaction): boolea
       message.request.startTs === startTs,
   );
 
-const STANDINGS: Readonly<Record<TxnPhase, TxnForecast['standing']>> = {
+const STATUSES: Readonly<Record<TxnPhase, TxnForecast['standing']>> = {
   open: 'open',
   prewriting: 'committing',
   committing: 'committing',
@@ -209,16 +212,16 @@ const STANDINGS: Readonly<Record<TxnPhase, TxnForecast['standing']>> = {
   abandoned: 'unconfirmed',
 };
 
-type Fate = 'kept' | 'lost' | 'undecided';
+type WriteOutcome = 'kept' | 'lost' | 'undecided';
 
 /** Returns null if the transaction ends as it could have without the recovery, and loses no lock that it relies on. */
-function harmTo(world: World, txn: Transaction, states: readonly KeyState[]): TxnForecast | null {
+function harmTo(world: World, txn: TrackedTxn, states: readonly KeyState[]): TxnForecast | null {
   const { name, client, startTs, phase } = txn;
-  const standing = STANDINGS[phase];
-  const fateOf = fatesIn(world, txn, states);
+  const status = STATUSES[phase];
+  const outcomeOf = outcomesIn(world, txn, states);
   const written = states.filter(({ key }) => txn.buffer.some(([each]) => each === key));
-  const having = (fate: Fate) =>
-    written.filter((state) => fateOf(state) === fate).map(({ key }) => key);
+  const having = (outcome: WriteOutcome) =>
+    written.filter((state) => outcomeOf(state) === outcome).map(({ key }) => key);
   const kept = having('kept');
   const lost = having('lost');
   const undecided = having('undecided');
@@ -226,7 +229,7 @@ function harmTo(world: World, txn: Transaction, states: readonly KeyState[]): Tx
   const withoutLock = states.filter(({ lacksLock }) => lacksLock);
   // A commit resends a prewrite until it is acknowledged.
   const isCountedOn = ({ key, before }: KeyState): boolean =>
-    standing !== 'committing' ||
+    status !== 'committing' ||
     before === 'pessimistic' ||
     answerTo(world, txn, 'prewrite', key) !== 'none';
   const lostLocks = withoutLock.filter(isCountedOn).map(({ key }) => key);
@@ -241,28 +244,27 @@ function harmTo(world: World, txn: Transaction, states: readonly KeyState[]): Tx
     txn.endedAt === null && states.some(({ before }) => before === 'rolled-back');
   const isHarmed = mayTear || wasCommitted || ((lostLocks.length > 0 || losesRollback) && !isOver);
   if (!isHarmed || (written.length === 0 && txn.endedAt !== null)) return null;
-  return { name, client, startTs, standing, kept, lost, undecided, lostLocks };
+  return { name, client, startTs, standing: status, kept, lost, undecided, lostLocks };
 }
 
 /** Returns a function that predicts whether the transaction's write to a key will survive. */
-function fatesIn(
+function outcomesIn(
   world: World,
-  txn: Transaction,
+  txn: TrackedTxn,
   states: readonly KeyState[],
-): (state: KeyState) => Fate {
-  const verdict = verdictOn(txn, states);
+): (state: KeyState) => WriteOutcome {
+  const verdict = resolutionOf(txn, states);
   const node = world.nodes[txn.client];
   const isAlive =
     (node?.status === 'up' || node?.status === 'paused') && node.bootedAt <= txn.begunAt;
   const isOpen = txn.endedAt === null;
   const isMoving = isOpen || isUnderWay(world, txn);
-  const hasHeard = (does: TxnCall['does'], key: Bytes) =>
-    answerTo(world, txn, does, key) === 'heard';
+  const hasAck = (does: TxnCall['does'], key: Bytes) => answerTo(world, txn, does, key) === 'heard';
   const primary = states.find(({ key }) => key === txn.primary);
   const isPrimaryGone =
     primary !== undefined &&
     (primary.after === 'rolled-back' ||
-      (primary.after === 'none' && hasHeard('prewrite', primary.key)));
+      (primary.after === 'none' && hasAck('prewrite', primary.key)));
   // Without its primary's lock, a two-phase commit is refused, unless the answer to an earlier attempt still arrives.
   const isDoomed =
     txn.path === '2pc' && isPrimaryGone && answerTo(world, txn, 'commit', primary.key) === 'none';
@@ -273,23 +275,24 @@ function fatesIn(
       txn.buffer.some(([written]) => written === key) &&
       answerTo(world, txn, 'prewrite', key) === 'none',
   );
-  const mayGoOn = isMoving && !isDoomed && !isBarred;
+  const mayContinue = isMoving && !isDoomed && !isBarred;
   const isKnownCommitted = txn.isSeenCommitted || (txn.checked ?? 'missing') !== 'missing';
   const mayStillCommit = (key: Bytes): boolean =>
-    txn.phase === 'committed' && isAlive && !hasHeard('commit', key);
+    txn.phase === 'committed' && isAlive && !hasAck('commit', key);
   // A new commit record decides the other locks too, if it is the primary's or belongs to an async commit.
   const mayBeDecided = states.some(
     ({ key, after }) =>
       after === 'prewritten' && (key === txn.primary || txn.path !== '2pc') && mayStillCommit(key),
   );
   const mayBeCommitted = (key: Bytes): boolean =>
-    mayGoOn || isKnownCommitted || mayBeDecided || mayStillCommit(key);
+    mayContinue || isKnownCommitted || mayBeDecided || mayStillCommit(key);
   const mayBeRolledBack =
     txn.phase === 'failed' || states.some(({ before }) => before === 'rolled-back');
   return ({ key, after }) => {
     if (after === 'committed') return 'kept';
     if (after === 'rolled-back') return 'lost';
-    if (after !== 'prewritten') return mayGoOn && !hasHeard('prewrite', key) ? 'undecided' : 'lost';
+    if (after !== 'prewritten')
+      return mayContinue && !hasAck('prewrite', key) ? 'undecided' : 'lost';
     if (verdict === 'commit') return mayBeRolledBack ? 'undecided' : 'kept';
     return verdict === 'rollback' && !mayBeCommitted(key) ? 'lost' : 'undecided';
   };

@@ -10,11 +10,11 @@ import { keysWord } from '../transactions/txn-words.ts';
 const HARMS = ['torn', 'torn-if-it-commits', 'in-doubt', 'undone', 'unlocked'] as const;
 type Harm = (typeof HARMS)[number];
 
-function harmOf({ standing, kept, lost, undecided }: TxnForecast): Harm {
+function harmOf({ standing: status, kept, lost, undecided }: TxnForecast): Harm {
   if (kept.length > 0 && lost.length > 0) return 'torn';
-  if (standing === 'open' || kept.length + lost.length + undecided.length === 0) return 'unlocked';
+  if (status === 'open' || kept.length + lost.length + undecided.length === 0) return 'unlocked';
   if (undecided.length === 0) return 'undone';
-  return standing === 'committing' && lost.length > 0 ? 'torn-if-it-commits' : 'in-doubt';
+  return status === 'committing' && lost.length > 0 ? 'torn-if-it-commits' : 'in-doubt';
 }
 
 /** The maximum number of transactions that a sentence names. For more, it gives only the count. */
@@ -62,10 +62,10 @@ const lossSentence = ({ lost }: TxnForecast): string =>
   t('It will lose {writes}.', { writes: itsWrites(lost) });
 
 /** Says what the undecided keys depend on. Returns null if there are none. */
-function doubtSentence({ standing, undecided }: TxnForecast): string | null {
+function doubtSentence({ standing: status, undecided }: TxnForecast): string | null {
   if (undecided.length === 0) return null;
   const writes = itsWrites(undecided);
-  return standing === 'committing'
+  return status === 'committing'
     ? t('What becomes of {writes} depends on whether its commit still gets through.', { writes })
     : t(
         'What becomes of {writes} depends on which client reaches {count, plural, one {that lock} other {those locks}} first.',
@@ -73,8 +73,14 @@ function doubtSentence({ standing, undecided }: TxnForecast): string | null {
       );
 }
 
-function doubtHeadline({ name: txn, standing, kept, lost, undecided }: TxnForecast): string {
-  const isOpen = standing === 'committing';
+function doubtHeadline({
+  name: txn,
+  standing: status,
+  kept,
+  lost,
+  undecided,
+}: TxnForecast): string {
+  const isOpen = status === 'committing';
   if (kept.length + lost.length + undecided.length < 2)
     return isOpen
       ? t('Transaction {txn} is still open, and may be lost.', { txn })
@@ -90,7 +96,7 @@ function doubtHeadline({ name: txn, standing, kept, lost, undecided }: TxnForeca
 
 /** Returns a headline and its details, or null if the list of lost writes already covers everything. */
 export function harmWords(forecast: TxnForecast): readonly [what: string, how: string] | null {
-  const { name: txn, standing, kept, lost, undecided, lostLocks } = forecast;
+  const { name: txn, standing: status, kept, lost, undecided, lostLocks } = forecast;
   switch (harmOf(forecast)) {
     case 'torn':
       return [
@@ -121,9 +127,9 @@ export function harmWords(forecast: TxnForecast): readonly [what: string, how: s
         ]),
       ];
     case 'undone':
-      if (standing === 'confirmed') return null;
+      if (status === 'confirmed') return null;
       return [
-        standing === 'committing'
+        status === 'committing'
           ? t('Transaction {txn} is still open, but can no longer take effect.', { txn })
           : t('Transaction {txn}, which was never confirmed, will not take effect.', { txn }),
         lossSentence(forecast),

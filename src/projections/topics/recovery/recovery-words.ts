@@ -16,7 +16,7 @@ import { journalWords } from '../journal/journal-sentences.ts';
 import { capital, clock, counted, listed, nodeName, shown } from '../../state/format.ts';
 import type { StageMark } from '../../state/recovery.ts';
 import type { World } from '../../state/world.ts';
-import { rangeWords } from '../pd/operator-words.ts';
+import { encodedRangeWords } from '../pd/operator-words.ts';
 import { harmHeadline, harmWords } from './recovery-txn-words.ts';
 
 /** Returns `ann = 60` or `the deletion of ann`. */
@@ -28,7 +28,9 @@ export const writeWords = (key: Bytes, value: Bytes | null): string =>
 /** Whether more confirmed writes may be lost than the forecast lists. */
 export const mayLoseMore = ({ regions, transactions }: RecoveryForecast): boolean =>
   regions.some(({ hasMore }) => hasMore) ||
-  transactions.some(({ standing, undecided }) => standing === 'confirmed' && undecided.length > 0);
+  transactions.some(
+    ({ standing: status, undecided }) => status === 'confirmed' && undecided.length > 0,
+  );
 
 /** Returns a headline such as `Recovery will lose two confirmed writes.` */
 export function forecastHeadline(forecast: RecoveryForecast): string {
@@ -104,7 +106,7 @@ function lostLines(lost: readonly LostWrite[]): string[] {
 function regionLine(forecast: RecoveryForecast, own: RegionForecast): string {
   const { region, survivor, mergesInto: target, lost, unconfirmed, hasMore } = own;
   const isEverything = region.startKey + region.endKey === '';
-  const keys = isEverything ? t('all keys') : rangeWords(region);
+  const keys = isEverything ? t('all keys') : encodedRangeWords(region);
   if (survivor === null && isEverything)
     return t('No replica is left at all, so PD will create an empty Region.');
   if (survivor === null)

@@ -15,14 +15,14 @@ import {
   last,
   latest,
   withId,
-  type Asked,
-  type Member,
+  type Query,
+  type ReplicaRef,
   type RecordOf,
 } from '../journal/search.ts';
 import { inputOf, recordsIn } from '../journal/inputs.ts';
-import { isSameInput, ownCause } from '../journal/turns.ts';
+import { isSameInput, ownCause } from '../journal/queue-turns.ts';
 import { lastRole, lastStart, regionAt } from '../raft/past-state.ts';
-import { callSent, routeOf, type Sent } from '../journal/calls.ts';
+import { callSent, routeOf, type SendRecord } from '../journal/calls.ts';
 import type { Peer } from '../../../tikv/raftstore/region.ts';
 import { leaderCountsPersisted } from '../../../tikv/raft/persistence-rules.ts';
 import { overrideAt } from './decision-overrides.ts';
@@ -42,7 +42,7 @@ export interface ImpliedVerdict {
 }
 
 type Reader<Type extends LoomEvent['type']> = (
-  asked: Asked,
+  query: Query,
   record: RecordOf<Type>,
 ) => ImpliedVerdict | null;
 type OfReplica = JournalRecord & { readonly event: { readonly region: number } };
@@ -120,19 +120,22 @@ const READERS: { readonly [Type in LoomEvent['type']]?: Reader<Type> } = {
       : null,
 };
 
-export function impliedVerdict(asked: Asked, record: JournalRecord): ImpliedVerdict | null {
+export function impliedVerdict(query: Query, record: JournalRecord): ImpliedVerdict | null {
   const read = READERS[record.event.type] as Reader<LoomEvent['type']> | undefined;
-  return read?.(asked, record) ?? null;
+  return read?.(query, record) ?? null;
 }
 
-const replicaOf = ({ id, event }: OfReplica): Member => ({ store: id.node, region: event.region });
+const replicaOf = ({ id, event }: OfReplica): ReplicaRef => ({
+  store: id.node,
+  region: event.region,
+});
 
 /** Whether the replica has been running without a restart from `earlier` up to `record`. */
-const isSinceStart = (asked: Asked, earlier: JournalRecord, record: OfReplica): boolean =>
-  earlier.n > (lastStart(asked, replicaOf(record), record)?.n ?? -1);
+const isSinceStart = (query: Query, earlier: JournalRecord, record: OfReplica): boolean =>
+  earlier.n > (lastStart(query, replicaOf(record), record)?.n ?? -1);
 
-function timerSetRightBefore(asked: Asked, record: OfReplica): RecordOf<'raft/timeout-set'> | null {
-  const set = last(asked, 'raft/timeout-set', record, isOf(replicaOf(record)));
+function timerSetRightBefore(query: Query, record: OfReplica): RecordOf<'raft/timeout-set'> | null {
+  const set = last(query, 'raft/timeout-set', record, isOf(replicaOf(record)));
   return set?.n === record.n - 1 && isSameInput(set, record) ? set : null;
 }
 
@@ -140,14 +143,14 @@ function timerSetRightBefore(asked: Asked, record: OfReplica): RecordOf<'raft/ti
  * Infers that an election timeout caused this campaign. An expired timer restarts just before the campaign begins, so
  * without that restart the campaign had another cause, and this returns null.
  */
-function electionTimeout(asked: Asked, record: OfReplica): ImpliedVerdict | null {
-  const restarted = timerSetRightBefore(asked, record);
+function electionTimeout(query: Query, record: OfReplica): ImpliedVerdict | null {
+  const restarted = timerSetRightBefore(query, record);
   if (restarted === null) return null;
   const isOurs = isOf(replicaOf(record));
-  const set = last(asked, 'raft/timeout-set', restarted, isOurs);
+  const set = last(query, 'raft/timeout-set', restarted, isOurs);
   // A learner cannot campaign, so its timer keeps counting past the timeout. If a membership change may have promoted
   // the replica since the timer was set, the number of elapsed ticks is unknown.
-  const changed = last(asked, 'raft/conf-changed', restarted, isOurs);
+  const changed = last(query, 'raft/conf-changed', restarted, isOurs);
   if (set === null || set.n < (changed?.n ?? -1)) return yes('raft/election-timeout', null);
   const { randomizedElectionTimeout } = restarted.event;
   const electionElapsed = Math.max(randomizedElectionTimeout, set.event.electionElapsed + 1);
@@ -158,23 +161,23 @@ function electionTimeout(asked: Asked, record: OfReplica): ImpliedVerdict | null
  * Returns the Region's voters at this record, or null if they are unknown. It also returns null in a joint
  * configuration, where the old and the new voters are counted separately.
  */
-function votersAt(asked: Asked, record: OfReplica): Peer[] | null {
+function votersAt(query: Query, record: OfReplica): Peer[] | null {
   const replica = replicaOf(record);
-  const region = lastStart(asked, replica, record) && regionAt(asked, replica, record);
+  const region = lastStart(query, replica, record) && regionAt(query, replica, record);
   return !region || isJoint(membersOf(region))
     ? null
     : region.peers.filter(({ role }) => role === 'Voter');
 }
 
-function winningVotes(asked: Asked, won: RecordOf<'raft/became-leader'>): ImpliedVerdict | null {
+function winningVotes(query: Query, won: RecordOf<'raft/became-leader'>): ImpliedVerdict | null {
   const replica = replicaOf(won);
   const isOurs = isOf(replica);
-  if (last(asked, 'raftstore/leader-forced', won, isOurs)?.at === won.at) return null;
-  const began = last(asked, 'raft/became-candidate', won, isOurs);
-  const voters = votersAt(asked, won);
+  if (last(query, 'raftstore/leader-forced', won, isOurs)?.at === won.at) return null;
+  const began = last(query, 'raft/became-candidate', won, isOurs);
+  const voters = votersAt(query, won);
   if (began === null || voters === null) return yes('raft/vote-majority', null);
   const self = voters.find(({ storeId }) => storeNode(storeId) === replica.store)?.id;
-  const answers = during(asked, 'raft/vote-received', { from: began.at, to: won.at }, isOurs)
+  const answers = during(query, 'raft/vote-received', { from: began.at, to: won.at }, isOurs)
     .filter(({ n }) => n > began.n && n < won.n)
     .map(({ event }) => event)
     .filter(({ from, granted, verdict }) => from !== self && granted && verdict.holds);
@@ -188,44 +191,44 @@ function winningVotes(asked: Asked, won: RecordOf<'raft/became-leader'>): Implie
  * Infers that an entry failed the majority check. A leader runs that check whenever it learns of a new copy. If the
  * entry is from the leader's own term and stays uncommitted, there must have been too few copies.
  */
-function tooFewCopies(asked: Asked, record: OfReplica, index: number): ImpliedVerdict | null {
+function tooFewCopies(query: Query, record: OfReplica, index: number): ImpliedVerdict | null {
   const replica = replicaOf(record);
   const isOurs = isOf(replica);
-  const won = lastRole(asked, replica, record);
+  const won = lastRole(query, replica, record);
   if (won?.event.type !== 'raft/became-leader' || index <= won.event.lastIndex) return null;
   if (
-    won.n < asked.records.wholeFrom ||
-    (last(asked, 'raft/committed', record.at, isOurs)?.event.index ?? 0) >= index
+    won.n < query.records.wholeFrom ||
+    (last(query, 'raft/committed', record.at, isOurs)?.event.index ?? 0) >= index
   )
     return null;
-  const voters = votersAt(asked, record);
+  const voters = votersAt(query, record);
   if (voters === null) return null;
   // If the leader may have counted its own copy before it was on disk, the journal does not determine the count.
   const appended = last(
-    asked,
+    query,
     'raft/appended',
     record,
     (each) => isOurs(each) && each.event.from <= index,
   );
   if (
-    [appended ?? won, record].some(({ n }) => overrideAt(asked, leaderCountsPersisted, n) !== null)
+    [appended ?? won, record].some(({ n }) => overrideAt(query, leaderCountsPersisted, n) !== null)
   )
     return null;
   const hasEntry = ({ id: peer, storeId }: Peer): boolean => {
     const isSoFar = (each: OfReplica): boolean => isOurs(each) && each.n <= record.n;
-    const news =
+    const report =
       storeNode(storeId) === replica.store
-        ? last(asked, 'raft/persisted', record.at, isSoFar)
+        ? last(query, 'raft/persisted', record.at, isSoFar)
         : last(
-            asked,
+            query,
             'raft/progress-changed',
             record.at,
             (each) => isSoFar(each) && each.event.peer === peer,
           );
     return (
-      news !== null &&
-      news.n > won.n &&
-      ('index' in news.event ? news.event.index : news.event.matched) >= index
+      report !== null &&
+      report.n > won.n &&
+      ('index' in report.event ? report.event.index : report.event.matched) >= index
     );
   };
   const holders = voters.filter(hasEntry).length;
@@ -235,12 +238,12 @@ function tooFewCopies(asked: Asked, record: OfReplica, index: number): ImpliedVe
     : no('raft/commit-quorum', { index, holders, voters: voters.length });
 }
 
-function higherTerm(asked: Asked, record: RecordOf<'raft/became-follower'>): ImpliedVerdict | null {
+function higherTerm(query: Query, record: RecordOf<'raft/became-follower'>): ImpliedVerdict | null {
   const { region, term: messageTerm } = record.event;
-  const before = lastRole(asked, replicaOf(record), record);
-  if (before === null || before.event.term >= messageTerm || !isSinceStart(asked, before, record))
+  const before = lastRole(query, replicaOf(record), record);
+  if (before === null || before.event.term >= messageTerm || !isSinceStart(query, before, record))
     return null;
-  const message = withId(asked, 'network/sent', record, record.cause)?.event.message;
+  const message = withId(query, 'network/sent', record, record.cause)?.event.message;
   return message?.type === 'raft' &&
     message.regionId === region &&
     message.message.term === messageTerm
@@ -253,25 +256,25 @@ function higherTerm(asked: Asked, record: RecordOf<'raft/became-follower'>): Imp
  * follower requested the snapshot itself.
  */
 function compactedLog(
-  asked: Asked,
+  query: Query,
   record: RecordOf<'raft/snapshot-sent' | 'raft/snapshot-postponed'>,
 ): ImpliedVerdict | null {
   const { region, to: peer } = record.event;
   const leader = replicaOf(record);
-  const follower = regionAt(asked, leader, record)?.peers.find(({ id }) => id === peer);
+  const follower = regionAt(query, leader, record)?.peers.find(({ id }) => id === peer);
   if (follower === undefined) return null;
   const isTheirs = isOf({ store: storeNode(follower.storeId), region });
-  const requested = last(asked, 'raft/snapshot-requested', record, isTheirs);
-  const restored = last(asked, 'raft/snapshot-restored', record, isTheirs);
+  const requested = last(query, 'raft/snapshot-requested', record, isTheirs);
+  const restored = last(query, 'raft/snapshot-restored', record, isTheirs);
   if (requested !== null && requested.n > (restored?.n ?? -1)) return null;
   // A leader reports a follower's progress after the other events of the same step, and only if it has changed.
   const isOfPeer = having({ region, peer }, leader.store);
   const progress =
-    recordsIn(inputOf(asked, record), 'raft/progress-changed').find(
+    recordsIn(inputOf(query, record), 'raft/progress-changed').find(
       (each) => each.n > record.n && isOfPeer(each),
-    ) ?? last(asked, 'raft/progress-changed', record, isOfPeer);
-  const firstIndex = firstIndexAt(asked, record);
-  if (progress === null || progress.n < asked.records.wholeFrom || firstIndex === null)
+    ) ?? last(query, 'raft/progress-changed', record, isOfPeer);
+  const firstIndex = firstIndexAt(query, record);
+  if (progress === null || progress.n < query.records.wholeFrom || firstIndex === null)
     return yes('raft/needs-snapshot', null);
   const nextIndex = progress.event.nextIdx;
   // If the log still has the entries, the snapshot had another cause, such as a delayed copy of an old request.
@@ -279,22 +282,22 @@ function compactedLog(
 }
 
 /** Returns the index at which the replica's log began, or null if that is unknown or changed in this very step. */
-function firstIndexAt(asked: Asked, record: OfReplica): number | null {
+function firstIndexAt(query: Query, record: OfReplica): number | null {
   const replica = replicaOf(record);
   const change = latest<
     RecordOf<'raftstore/peer-started' | 'raftstore/log-compacted' | 'raftstore/snapshot-installed'>
   >([
-    lastStart(asked, replica, record),
-    last(asked, 'raftstore/log-compacted', record, isOf(replica)),
-    last(asked, 'raftstore/snapshot-installed', record, isOf(replica)),
+    lastStart(query, replica, record),
+    last(query, 'raftstore/log-compacted', record, isOf(replica)),
+    last(query, 'raftstore/snapshot-installed', record, isOf(replica)),
   ]);
-  if (change === null || change.n < asked.records.wholeFrom || isSameInput(change, record))
+  if (change === null || change.n < query.records.wholeFrom || isSameInput(change, record))
     return null;
   return 'firstIndex' in change.event ? change.event.firstIndex : change.event.index + 1;
 }
 
 function blockingLock(
-  _: Asked,
+  _: Query,
   { event: { errors, startTs } }: RecordOf<'txn/prewrite-rejected' | 'txn/lock-rejected'>,
 ): ImpliedVerdict | null {
   const lock = errors.find((error) => error.kind === 'KeyIsLocked');
@@ -305,19 +308,19 @@ function blockingLock(
 
 /** Infers that the secondary keys had to wait. The client checks once, before its first attempt to commit the primary. */
 function waitingSecondaries(
-  asked: Asked,
+  query: Query,
   record: RecordOf<'client/txn-committing'>,
 ): ImpliedVerdict | null {
   const { startTs, primary, keys: batch } = record.event;
   const isOurs = having({ startTs }, record.id.node);
-  const begun = last(asked, 'client/txn-begun', record, isOurs);
-  if (begun === null || begun.n < asked.records.wholeFrom) return null;
-  const life = { from: begun.at, to: record.at };
-  if (during(asked, 'client/txn-committing', life, isOurs)[0]?.n !== record.n) return null;
-  const prewritten = last(asked, 'client/txn-prewriting', record, isOurs)?.event.keys ?? [];
+  const begun = last(query, 'client/txn-begun', record, isOurs);
+  if (begun === null || begun.n < query.records.wholeFrom) return null;
+  const lifetime = { from: begun.at, to: record.at };
+  if (during(query, 'client/txn-committing', lifetime, isOurs)[0]?.n !== record.n) return null;
+  const prewritten = last(query, 'client/txn-prewriting', record, isOurs)?.event.keys ?? [];
   const keys = prewritten.filter((key) => !batch.includes(key));
   // A key that was inserted and then deleted is prewritten without a lock, so a deleted key may not be a secondary.
-  const mayBeUnlocked = during(asked, 'client/txn-buffered', life, isOurs).some(
+  const mayBeUnlocked = during(query, 'client/txn-buffered', lifetime, isOurs).some(
     ({ event }) => event.value === null && keys.includes(event.key),
   );
   return keys.length === 0 || mayBeUnlocked
@@ -329,23 +332,23 @@ function waitingSecondaries(
  * Infers that the client found a key's Region in its cache. The journal does not record which key was looked up, so the
  * facts are known only for a raw operation on one key that is sent in the same step in which it starts.
  */
-function cachedRoute(asked: Asked, record: RecordOf<'client/routed'>): ImpliedVerdict | null {
+function cachedRoute(query: Query, record: RecordOf<'client/routed'>): ImpliedVerdict | null {
   const { op, regionId, cached, attempt } = record.event;
   if (!cached || attempt > 1) return null;
-  const input = inputOf(asked, record);
+  const input = inputOf(query, record);
   const request = recordsIn(input, 'client/op-started').find(having({ op }))?.event.request;
   const isRaw = recordsIn(input, 'network/sent').some(
-    (sent) => sent.event.message.type === 'kv-request' && routeOf(asked, sent)?.n === record.n,
+    (sent) => sent.event.message.type === 'kv-request' && routeOf(query, sent)?.n === record.n,
   );
   if (!isRaw || request === undefined || !('key' in request))
     return yes('client/cache-covers-key', null);
   const entry = last(
-    asked,
+    query,
     'client/region-cached',
     record,
     ({ id, event }) => id.node === record.id.node && event.region.id === regionId,
   );
-  if (entry === null || entry.n < asked.records.wholeFrom)
+  if (entry === null || entry.n < query.records.wholeFrom)
     return yes('client/cache-covers-key', null);
   const startKey = rawBound(entry.event.region.startKey);
   const endKey = rawBound(entry.event.region.endKey);
@@ -365,17 +368,17 @@ function rawBound(encoded: string): string | null {
 }
 
 function refusal(
-  asked: Asked,
+  query: Query,
   record: RecordOf<'raftstore/request-refused'>,
 ): ImpliedVerdict | null {
   const { client, request, region, error } = record.event;
   if (error.type === 'KeyNotInRegion') return no('raftstore/key-in-region', null);
-  const sent = callSent(asked, client, request, record);
+  const sent = callSent(query, client, request, record);
   if (error.type === 'DataIsNotReady')
     return no('resolved-ts/read-within-safe-ts', staleReadFacts(sent, error.safeTs));
   if (sent === null || !('context' in sent.event.message)) return null;
   const { regionEpoch, read } = sent.event.message.context;
-  const trigger = ownCause(record, (n) => asked.records.numbered(n));
+  const trigger = ownCause(record, (n) => query.records.numbered(n));
   const isOnArrival = trigger !== null && sameId(trigger, sent.id);
   if (error.type === 'EpochNotMatch') {
     const { version } = regionEpoch;
@@ -384,14 +387,14 @@ function refusal(
     if (currentVersion === version) return null;
     // A write that was queued behind a split or a merge is refused when that change completes. No versions are compared
     // in that case, so there are no facts to show.
-    const proposals = during(asked, 'raftstore/proposed', { from: sent.at, to: record.at });
+    const proposals = during(query, 'raftstore/proposed', { from: sent.at, to: record.at });
     const wasCompared = isOnArrival || proposals.some(having({ client, request }));
     return no('raftstore/epoch-current', wasCompared ? { version, currentVersion } : null);
   }
   if (error.type !== 'NotLeader' || read === 'replica' || read === 'stale') return null;
   // A leader also answers NotLeader during a transfer, and for requests that are pending when it steps down. The error
   // comes from this rule only if the replica was not the leader when the request arrived.
-  const role = lastRole(asked, replicaOf(record), record);
+  const role = lastRole(query, replicaOf(record), record);
   return isOnArrival &&
     role !== null &&
     role.event.type !== 'raft/became-leader' &&
@@ -400,7 +403,7 @@ function refusal(
     : null;
 }
 
-function staleReadFacts(sent: Sent | null, safeTs: number): ImpliedVerdict['facts'] {
+function staleReadFacts(sent: SendRecord | null, safeTs: number): ImpliedVerdict['facts'] {
   const message = sent?.event.message;
   return message?.type === 'txn-request' && 'version' in message.request
     ? { readTs: message.request.version, safeTs }
@@ -409,19 +412,19 @@ function staleReadFacts(sent: Sent | null, safeTs: number): ImpliedVerdict['fact
 
 /** Infers which check let a replica serve a read without Raft: the lease check or the safe-ts check. */
 function readWithoutRaft(
-  asked: Asked,
+  query: Query,
   record: RecordOf<'raftstore/read-served'>,
 ): ImpliedVerdict | null {
   const { path, client, request } = record.event;
   if (path === 'local') {
-    const term = lastRole(asked, replicaOf(record), record)?.event.term;
+    const term = lastRole(query, replicaOf(record), record)?.event.term;
     const facts = term === undefined ? null : { lease: 'valid', appliedTerm: term, term };
     return { ...yes('raftstore/lease-valid', facts), assumesRule: true };
   }
   if (path !== 'stale') return null;
-  const changed = last(asked, 'raftstore/safe-ts-changed', record, isOf(replicaOf(record)));
-  const isKnown = changed !== null && isSinceStart(asked, changed, record);
-  const sent = callSent(asked, client, request, record);
+  const changed = last(query, 'raftstore/safe-ts-changed', record, isOf(replicaOf(record)));
+  const isKnown = changed !== null && isSinceStart(query, changed, record);
+  const sent = callSent(query, client, request, record);
   return yes(
     'resolved-ts/read-within-safe-ts',
     isKnown ? staleReadFacts(sent, changed.event.safeTs) : null,

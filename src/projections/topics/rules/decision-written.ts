@@ -4,7 +4,7 @@
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { Verdict } from '../../../tikv/rules/rule.ts';
 import type { RuleAnswer } from '../../../tikv/rules/written-rules.ts';
-import { last, type Asked, type RecordOf } from '../journal/search.ts';
+import { last, type Query, type RecordOf } from '../journal/search.ts';
 import { inputOf, recordsIn } from '../journal/inputs.ts';
 
 /** Maps each exercise's simplified names for a rule's inputs (its facts) to the names that the engine uses. */
@@ -30,7 +30,7 @@ const agrees = ({ rule, said, facts }: RuleAnswer, verdict: Verdict): boolean =>
  * a rule many times in one step, so the inputs are certain only if exactly one evaluation matches.
  */
 export function answersBehind(
-  asked: Asked,
+  query: Query,
   record: JournalRecord,
   verdict: Verdict,
   name: string,
@@ -40,9 +40,9 @@ export function answersBehind(
   // A store records a transaction's command only after the write has finished. The rules were evaluated in an earlier
   // step, so search backward for that step.
   const asking = record.event.type.startsWith('txn/')
-    ? last(asked, 'node/rule-asked', record, isCandidate)
+    ? last(query, 'node/rule-asked', record, isCandidate)
     : record;
-  const answers = recordsIn(asking && inputOf(asked, asking), 'node/rule-asked')
+  const answers = recordsIn(asking && inputOf(query, asking), 'node/rule-asked')
     .filter(isCandidate)
     .map(({ event }) => [JSON.stringify(event.facts), event] as const);
   return [...new Map(answers).values()];

@@ -3,7 +3,7 @@
 import type { Plain } from '../../../base/plain.ts';
 
 /** Something that decided in place of the rule's own predicate. */
-export type Override =
+export type RuleOverride =
   /** The rule was switched off or weakened. `name` is the id of the rule or of a mutation. */
   | { readonly type: 'switch'; readonly name: string }
   /** The cluster ran this edition, which lacks the rule. */
@@ -16,7 +16,7 @@ export interface Decision {
   /** The number of the journal record that contains the decision, or null if the rule is shown without a decision. */
   readonly record: number | null;
   /** The override that applied at `record`, if any. Without a record, this is the override that applies now. */
-  readonly override: Override | null;
+  readonly override: RuleOverride | null;
   /** The recorded verdict, or null if the journal has none. */
   readonly holds: boolean | null;
   /**

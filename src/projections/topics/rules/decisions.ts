@@ -3,9 +3,9 @@
 import type { JournalRecord } from '../../../sim/record.ts';
 import { ALL_RULES, ruleById } from '../../../tikv/node/all-rules.ts';
 import { type AnyRule, type Verdict } from '../../../tikv/rules/rule.ts';
-import { type Asked, type RecordOf } from '../journal/search.ts';
+import { type Query, type RecordOf } from '../journal/search.ts';
 import { exerciseOf, overrideAt, switchAt } from './decision-overrides.ts';
-import { type Decision, type Override } from './decision.ts';
+import { type Decision, type RuleOverride } from './decision.ts';
 import { must } from '../../../base/assert.ts';
 import type { RuleAnswer } from '../../../tikv/rules/written-rules.ts';
 import { impliedVerdict } from './decision-implied.ts';
@@ -17,9 +17,13 @@ import { predicateUnder } from '../../../tikv/rules/switches.ts';
  * Creates a `Decision` that names a rule but has no verdict or values. Its `override` says whether the rule was
  * switched off or replaced at the time of `record`, or at present if no record is given.
  */
-export function ruleAlone(asked: Asked, id: string, record: JournalRecord | null = null): Decision {
+export function ruleStatus(
+  query: Query,
+  id: string,
+  record: JournalRecord | null = null,
+): Decision {
   const rule = ruleById(id);
-  const override = rule ? overrideAt(asked, rule, record?.n ?? asked.world.records) : null;
+  const override = rule ? overrideAt(query, rule, record?.n ?? query.world.records) : null;
   return { rule: id, record: record?.n ?? null, override, holds: null, values: null };
 }
 
@@ -32,12 +36,12 @@ export function verdictsIn({ event }: JournalRecord): readonly Verdict[] {
 }
 
 /** Expands a recorded verdict into a `Decision`, which also says which code ran and with which input values. */
-export function decisionOf(asked: Asked, record: JournalRecord, verdict: Verdict): Decision {
+export function decisionOf(query: Query, record: JournalRecord, verdict: Verdict): Decision {
   const rule = must(ruleById(verdict.rule), `the rule ${verdict.rule}`);
-  const override = switchBehind(asked, record, verdict, rule);
+  const override = switchBehind(query, record, verdict, rule);
   // Even during an exercise, the engine's own rule decides special cases. Only the fact `written` proves that the
   // student's expression made this decision.
-  const written = 'written' in verdict.facts ? writtenDecision(asked, record, verdict, rule) : null;
+  const written = 'written' in verdict.facts ? writtenDecision(query, record, verdict, rule) : null;
   const { holds } = verdict;
   return (
     written ?? {
@@ -56,12 +60,12 @@ export function decisionOf(asked: Asked, record: JournalRecord, verdict: Verdict
  * those verdicts, the switch's name is read from the verdict itself.
  */
 function switchBehind(
-  asked: Asked,
+  query: Query,
   { n }: JournalRecord,
   { facts }: Verdict,
   rule: AnyRule,
-): Override | null {
-  if (!isRecordedLate(rule)) return switchAt(asked, rule, n);
+): RuleOverride | null {
+  if (!isRecordedLate(rule)) return switchAt(query, rule, n);
   const { broken: name } = facts;
   return typeof name === 'string' ? { type: 'switch', name } : null;
 }
@@ -70,7 +74,7 @@ function switchBehind(
  * Returns an empty set of values if a switch replaced the rule with a constant, because a constant needs no facts.
  * Otherwise it returns null, which means that the values are unknown.
  */
-const noValuesNeeded = (rule: AnyRule, override: Override | null): Decision['values'] =>
+const noValuesNeeded = (rule: AnyRule, override: RuleOverride | null): Decision['values'] =>
   override?.type === 'switch' &&
   rule.holds !== undefined &&
   predicateUnder(rule, override.name).length === 0
@@ -81,16 +85,16 @@ const noValuesNeeded = (rule: AnyRule, override: Override | null): Decision['val
  * Returns the decision made by a student's expression that replaced the rule, or null if no such expression decided.
  */
 function writtenDecision(
-  asked: Asked,
+  query: Query,
   record: JournalRecord,
   verdict: Verdict,
   rule: AnyRule,
 ): Decision | null {
-  const override = overrideAt(asked, rule, record.n);
+  const override = overrideAt(query, rule, record.n);
   const decision = { rule: rule.id, record: record.n, holds: verdict.holds };
   const [answer, ...others] =
     [exerciseOf(rule) ?? rule.id, rule.id]
-      .map((name) => answersBehind(asked, record, verdict, name))
+      .map((name) => answersBehind(query, record, verdict, name))
       .find((answers) => answers.length > 0) ?? [];
   if (answer === undefined)
     return override?.type === 'written' ? { ...decision, override, values: null } : null;
@@ -104,7 +108,7 @@ function writtenDecision(
   };
 }
 
-const overrideBy = ({ rule: name, text }: RuleAnswer): Override => ({
+const overrideBy = ({ rule: name, text }: RuleAnswer): RuleOverride => ({
   type: 'written',
   name,
   text,
@@ -124,15 +128,15 @@ export function decisionOfAnswer({ n, event }: RecordOf<'node/rule-asked'>): Dec
 }
 
 /** Returns the decision that can be inferred from an event that records no verdict for it, or null if there is none. */
-export function impliedDecision(asked: Asked, record: JournalRecord): Decision | null {
-  const implied = impliedVerdict(asked, record);
+export function impliedDecision(query: Query, record: JournalRecord): Decision | null {
+  const implied = impliedVerdict(query, record);
   if (implied === null) return null;
   const { rule: id, holds, assumesRule = false } = implied;
   const rule = must(ruleById(id), `the rule ${id}`);
-  const override = overrideAt(asked, rule, record.n);
+  const override = overrideAt(query, rule, record.n);
   const values = assumesRule && override !== null ? noValuesNeeded(rule, override) : implied.facts;
   if (override?.type === 'written')
-    return writtenDecision(asked, record, { rule: id, holds, facts: values ?? {} }, rule);
+    return writtenDecision(query, record, { rule: id, holds, facts: values ?? {} }, rule);
   // While a rule is switched off, a refusal may have come from another check.
   return override !== null && !holds
     ? null
@@ -140,9 +144,9 @@ export function impliedDecision(asked: Asked, record: JournalRecord): Decision |
 }
 
 /** Returns the decisions that a record contains, followed by the one that it implies, if any. */
-export function decisionsIn(asked: Asked, record: JournalRecord): Decision[] {
+export function decisionsIn(query: Query, record: JournalRecord): Decision[] {
   const { event } = record;
   if (event.type === 'node/rule-asked') return [decisionOfAnswer({ ...record, event })];
-  const recorded = verdictsIn(record).map((verdict) => decisionOf(asked, record, verdict));
-  return recorded.concat(impliedDecision(asked, record) ?? []);
+  const recorded = verdictsIn(record).map((verdict) => decisionOf(query, record, verdict));
+  return recorded.concat(impliedDecision(query, record) ?? []);
 }

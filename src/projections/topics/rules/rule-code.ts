@@ -39,7 +39,7 @@ export interface RuleCode {
 }
 
 /** One token of an expression. A use of a fact, such as `keys.length` or `physicalOf(lockTs)`, counts as one token. */
-export interface Piece {
+export interface CodePiece {
   readonly text: string;
   /** The name of the rule input that this token reads, or null for an operator, a literal or a space. */
   readonly fact: string | null;
@@ -52,7 +52,7 @@ export interface Piece {
 
 export interface ShownCode {
   /** Concatenating the texts of these pieces gives the whole expression. */
-  readonly pieces: readonly Piece[];
+  readonly pieces: readonly CodePiece[];
   /** The recorded verdict, or null if this code did not run or its values are unknown. */
   readonly result: boolean | null;
   /**

@@ -4,7 +4,7 @@ import { t } from '../../../language/translate.ts';
 import { RULE_NAMES } from '../../../sim/broken-rules.ts';
 import { ruleWords } from './rule-words.ts';
 
-export interface RuleGroup {
+export interface RuleSection {
   readonly heading: string;
   readonly rules: readonly { readonly id: string; readonly words: string }[];
 }
@@ -19,7 +19,7 @@ const HEADINGS: Readonly<Record<string, () => string>> = {
   client: () => t('Rules of clients'),
 };
 
-export const ruleGroups = (): RuleGroup[] =>
+export const ruleGroups = (): RuleSection[] =>
   Object.entries(HEADINGS).map(([part, heading]) => ({
     heading: heading(),
     rules: RULE_NAMES.filter((id) => id.startsWith(`${part}/`)).map((id) => ({

@@ -8,7 +8,7 @@ import { ALL_RULES } from '../../../tikv/node/all-rules.ts';
 import { switchesOf } from '../../../tikv/rules/switches.ts';
 import { overrideAt } from './decision-overrides.ts';
 import { originLines } from './source-words.ts';
-import type { Asked } from '../journal/search.ts';
+import type { Query } from '../journal/search.ts';
 
 // Untranslated: this is a console line.
 const ruleOff = (name: string): string => `rule ${name} off`;
@@ -22,10 +22,10 @@ const mutateOff = (id: string): string => `mutate ${brokenName(id)} off`;
 export function rulesText(
   { broken, written }: World,
   ids: readonly string[] | null,
-  asked: Asked,
+  query: Query,
 ): string {
   if (ids !== null)
-    return ids.map((id) => (ids.length === 1 ? oneRuleText(asked, id) : ruleLine(id))).join('\n');
+    return ids.map((id) => (ids.length === 1 ? oneRuleText(query, id) : ruleLine(id))).join('\n');
   const rules = ALL_RULES.map((rule) => rule.id).filter((each) => !each.startsWith('mut:'));
   const yours = Object.entries(written).map(([name, text]) =>
     t('Your rule for {name}: {text}. To restore TiKV’s: {line}', {
@@ -38,11 +38,11 @@ export function rulesText(
 }
 
 /** Describes one rule or mutation. For a mutation, it also lists the rules that the mutation changes. */
-function oneRuleText(asked: Asked, id: string): string {
-  const { broken, records } = asked.world;
+function oneRuleText(query: Query, id: string): string {
+  const { broken, records } = query.world;
   const rules = ALL_RULES.filter((rule) => rule.id === id || switchesOf(rule).includes(id));
   const origins = rules.flatMap((rule) => {
-    const override = overrideAt(asked, rule, records);
+    const override = overrideAt(query, rule, records);
     // A switch is omitted here, because `brokenLines` describes it at the end of the output.
     const lines = originLines({
       rule: rule.id,

@@ -4,7 +4,7 @@ import { t } from '../../../language/translate.ts';
 import type { AnyRule } from '../../../tikv/rules/rule.ts';
 import { must } from '../../../base/assert.ts';
 import { ruleById } from '../../../tikv/node/all-rules.ts';
-import type { Decision, Override } from './decision.ts';
+import type { Decision, RuleOverride } from './decision.ts';
 import { brokenName } from './mutation-words.ts';
 
 /** Cites the paper, if there is one, and then the repository and function: `Raft §5.4.1 · raft-rs is_up_to_date`. */
@@ -15,7 +15,7 @@ export function sourceWords({ paper, source }: Pick<AnyRule, 'paper' | 'source'>
 
 const indented = (line: string): string => `  ${line}`;
 
-function overrideWords(rule: AnyRule, override: Override): string {
+function overrideWords(rule: AnyRule, override: RuleOverride): string {
   if (override.type === 'written')
     return t('Replaced by your rule: {text}', { text: override.text });
   if (override.type === 'edition')

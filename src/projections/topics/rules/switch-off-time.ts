@@ -7,7 +7,7 @@ import { ruleById } from '../../../tikv/node/all-rules.ts';
 import type { AnyRule } from '../../../tikv/rules/rule.ts';
 import { switchesOf } from '../../../tikv/rules/switches.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
-import { deathsIn, during, lastCommand, type Asked } from '../journal/search.ts';
+import { deathsIn, during, lastCommand, type Query } from '../journal/search.ts';
 import type { Decision } from './decision.ts';
 import { isRecordedLate } from './decisions.ts';
 
@@ -17,15 +17,15 @@ import { isRecordedLate } from './decisions.ts';
  * effect earlier. For example, the majority rule makes an entry wait before it finally allows the commit. If the
  * decision was not recorded, the time is the start of the run.
  */
-export function switchOffTime(asked: Asked, { rule: id, record: n, holds }: Decision): Micros {
-  const record = n === null || holds === null ? null : asked.records.numbered(n);
+export function switchOffTime(query: Query, { rule: id, record: n, holds }: Decision): Micros {
+  const record = n === null || holds === null ? null : query.records.numbered(n);
   if (record === null) return 0;
   const rule = must(ruleById(id), `the rule ${id}`);
   const isReversed = constantWhenOff(rule) === !holds && !isRecordedLate(rule);
-  const from = isReversed ? record.at : startOfActivity(asked, record);
+  const from = isReversed ? record.at : startOfActivity(query, record);
   // Never go back past the user's last command for this rule, because replaying it could switch the rule on again.
   const restored = lastCommand(
-    asked,
+    query,
     record,
     (command) => command.type === 'mutate' && switchesOf(rule).includes(command.rule),
   );
@@ -37,15 +37,15 @@ const constantWhenOff = (rule: AnyRule): boolean | null =>
   rule.holds !== undefined && rule.off?.length === 0 ? rule.off({} as never) : null;
 
 /** Returns the start of the oldest operation in progress at this record, or else the time of the last command. */
-function startOfActivity(asked: Asked, record: JournalRecord): Micros {
+function startOfActivity(query: Query, record: JournalRecord): Micros {
   const before = { from: 0, to: record.at - 1 };
   const ended = new Set(
-    during(asked, 'client/op-ended', before).map(({ id, event }) => `${id.node} ${event.op}`),
+    during(query, 'client/op-ended', before).map(({ id, event }) => `${id.node} ${event.op}`),
   );
-  const oldest = during(asked, 'client/op-started', before).find(
+  const oldest = during(query, 'client/op-started', before).find(
     ({ id, at, event }) =>
       !ended.has(`${id.node} ${event.op}`) &&
-      deathsIn(asked, id.node, { ...before, from: at }).length === 0,
+      deathsIn(query, id.node, { ...before, from: at }).length === 0,
   );
-  return (oldest ?? lastCommand(asked, record, () => true))?.at ?? 0;
+  return (oldest ?? lastCommand(query, record, () => true))?.at ?? 0;
 }

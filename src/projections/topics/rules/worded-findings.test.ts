@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { englishOf, phrase } from '../../../base/phrase.ts';
-import { worded } from '../../../language/translate.ts';
+import { translatePhrase } from '../../../language/translate.ts';
 import { InvariantMonitor } from '../../../sim/judges/invariant-monitor.ts';
 import { judgedJournal } from '../../../testing/fixtures/hand-journal.ts';
 import { inScrambled } from '../../../testing/scrambled-language.ts';
@@ -12,17 +12,17 @@ test('a finding follows the language, and its text stays English', async () => {
   const english = 'S1 and S2 both became leader of Region 1 in term 6.';
   const found = await inScrambled(() => {
     const violation = new InvariantMonitor().observe(journal.records)[0]!;
-    expect(worded(violation.says)).not.toContain('became leader');
-    expect(worded(violation.says)).toContain('S2');
+    expect(translatePhrase(violation.says)).not.toContain('became leader');
+    expect(translatePhrase(violation.says)).toContain('S2');
     return violation;
   });
   expect(found.text).toBe(english);
-  expect(worded(found.says)).toBe(english);
+  expect(translatePhrase(found.says)).toBe(english);
 });
 
 test('programs and the English page read the same, whatever the values hold', () => {
   const inner = phrase('nothing (context: no value)');
   const says = phrase('{key} was {inner} at {ts}.', { key: '{ts} $&', inner, ts: 12_345 });
   expect(englishOf(says)).toBe('{ts} $& was nothing at 12345.');
-  expect(worded(says)).toBe(englishOf(says));
+  expect(translatePhrase(says)).toBe(englishOf(says));
 });

@@ -12,7 +12,7 @@ export const culpritOf = ({ hasStrayed }: Pick<World, 'hasStrayed'>): string =>
   hasStrayed ? t('your rule') : t('a bug in Loom');
 
 /** Shows an expression with its values filled in, as a clause without a period: “index >= myIndex” is “9 >= 8” here. */
-export const answerWords = ({ text, facts }: RuleAnswer): string =>
+export const ruleAnswerWords = ({ text, facts }: RuleAnswer): string =>
   t('“{rule}” is “{filledIn}” here', { rule: text, filledIn: filledIn(text, facts) });
 
 /** Replaces backticks with quotation marks for display. The journal uses backticks around a rule's text. */

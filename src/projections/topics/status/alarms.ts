@@ -6,10 +6,10 @@ import { expiryOf } from '../transactions/transaction.ts';
 import type { Replica } from '../../state/raft.ts';
 import { untilChange } from '../../state/until-change.ts';
 import type { StableWorld, World } from '../../state/world.ts';
-import { isAlive } from '../cluster/questions.ts';
+import { isAlive } from '../cluster/selectors.ts';
 import { mapRegions, type MappedRegion } from '../cluster/region-map.ts';
 import { lastLeadership, regionStatus } from './region-status.ts';
-import { versionsNow } from '../transactions/key-home.ts';
+import { versionsNow } from '../transactions/key-lookup.ts';
 
 /** An alarm is either an unhealthy Region status, or a problem that a Region can have despite a working leader. */
 interface Alarm {
@@ -31,7 +31,7 @@ const BY_URGENCY = [
 ] as const;
 
 /** A replica that is this many entries behind its leader needs attention. */
-export const LAG_THAT_ALARMS = 10;
+export const LAG_ALARM_THRESHOLD = 10;
 
 /** The latest result is cached, because several views request the same moment. */
 let newest: { world: World; records: number; now: Micros; alarms: Alarm[] } | null = null;
@@ -98,7 +98,7 @@ function lagAlarm(world: StableWorld, { id, stores }: MappedRegion, leader: Repl
       worst = replica;
   }
   const behind = leader.log.lastIndex - worst.log.lastIndex;
-  if (behind < LAG_THAT_ALARMS) return null;
+  if (behind < LAG_ALARM_THRESHOLD) return null;
   return { kind: 'lag', region: id, size: behind };
 }
 

@@ -2,11 +2,11 @@
 // voters count, never learners, and a joint configuration needs a majority of both sets.
 
 import { PD_NODE, storeNode, type NodeId, type RegionId } from '../../../tikv/ids.ts';
-import { decides, votersIn } from '../../state/membership.ts';
+import { isQuorum, votersIn } from '../../state/membership.ts';
 import { untilChange } from '../../state/until-change.ts';
 import type { StableWorld } from '../../state/world.ts';
 import { canTalk } from '../cluster/reach.ts';
-import { leaderOf, membersIn, storesOf } from '../cluster/questions.ts';
+import { leaderOf, membersIn, storesOf } from '../cluster/selectors.ts';
 import { mapRegions, type MappedRegion } from '../cluster/region-map.ts';
 import { canServe } from '../cluster/store-status.ts';
 
@@ -35,7 +35,7 @@ export function availabilityOf(
   const apart = (store: NodeId): number => Number(!canTalk(world, store, PD_NODE));
   for (const hub of running.toSorted((a, b) => apart(a) - apart(b))) {
     const working = running.filter((store) => canTalk(world, hub, store));
-    const hasMajority = decides(members, (peer) => working.includes(storeOf.get(peer) ?? ''));
+    const hasMajority = isQuorum(members, (peer) => working.includes(storeOf.get(peer) ?? ''));
     const isBetter =
       hasMajority === best.hasMajority ? working.length > best.working.length : hasMajority;
     if (isBetter) best = { working, hasMajority };
@@ -53,7 +53,7 @@ export interface Shortfalls {
 }
 
 /** Cached, because a Region's shortfall changes only with its voters or the faults, which last for thousands of records. */
-const rated = new WeakMap<MappedRegion, readonly [given: string, Availability, keyof Shortfalls]>();
+const cache = new WeakMap<MappedRegion, readonly [given: string, Availability, keyof Shortfalls]>();
 
 export const shortfallsOf = untilChange((world): Shortfalls => {
   const faults = [
@@ -63,15 +63,15 @@ export const shortfallsOf = untilChange((world): Shortfalls => {
   const found: Record<keyof Shortfalls, Availability[]> = { stopped: [], noSpare: [], reduced: [] };
   for (const region of faults === '' ? [] : mapRegions(world)) {
     const { incoming, outgoing } = membersIn(world, region.id);
-    const given = `${faults}/${incoming.join()}/${outgoing.join()}`;
-    let known = rated.get(region);
-    if (known?.[0] !== given) {
+    const cacheKey = `${faults}/${incoming.join()}/${outgoing.join()}`;
+    let known = cache.get(region);
+    if (known?.[0] !== cacheKey) {
       const now = availabilityOf(world, region);
       const hasSpare = now.working.every(
         (store) => availabilityOf(world, region, store).hasMajority,
       );
-      known = [given, now, now.hasMajority ? (hasSpare ? 'reduced' : 'noSpare') : 'stopped'];
-      rated.set(region, known);
+      known = [cacheKey, now, now.hasMajority ? (hasSpare ? 'reduced' : 'noSpare') : 'stopped'];
+      cache.set(region, known);
     }
     const [, each, grade] = known;
     if (each.working.length < each.voters.length) found[grade].push(each);
@@ -80,11 +80,11 @@ export const shortfallsOf = untilChange((world): Shortfalls => {
 });
 
 /** The effect on a Region of losing a store. `stopped` means that it already has no majority. */
-export type Fate = 'stops' | 'elects' | 'works' | 'stopped';
+export type LossImpact = 'stops' | 'elects' | 'works' | 'stopped';
 
 export interface RegionCost {
   readonly id: RegionId;
-  readonly fate: Fate;
+  readonly impact: LossImpact;
   readonly after: Availability;
   readonly isLeader: boolean;
 }
@@ -98,8 +98,8 @@ export function costOfLosing(world: StableWorld, store: NodeId): RegionCost[] {
     const cost = { id: region.id, after, isLeader };
     if (after.hasMajority) {
       const isLed = leader !== undefined && after.working.includes(leader);
-      return { ...cost, fate: isLed ? 'works' : 'elects' };
+      return { ...cost, impact: isLed ? 'works' : 'elects' };
     }
-    return { ...cost, fate: availabilityOf(world, region).hasMajority ? 'stops' : 'stopped' };
+    return { ...cost, impact: availabilityOf(world, region).hasMajority ? 'stops' : 'stopped' };
   });
 }

@@ -8,24 +8,24 @@ import {
   availabilityOf,
   costOfLosing,
   shortfallsOf,
-  type Fate,
+  type LossImpact,
   type RegionCost,
 } from './availability.ts';
 import { mapRegions, reaches } from '../cluster/region-map.ts';
 import { listed, nameIn, nodeName } from '../../state/format.ts';
 import type { StableWorld } from '../../state/world.ts';
-import { missingVoters, troubleWords } from './outage-words.ts';
+import { missingVoters, missingVoterWords } from './outage-words.ts';
 import { asSentence } from '../wording/line.ts';
 import { advice } from '../wording/advice.ts';
 
-export type Loss = 'kill' | 'pause' | 'cut' | 'destroy' | 'retire';
+export type NodeLoss = 'kill' | 'pause' | 'cut' | 'destroy' | 'retire';
 
 export interface CostPoint {
   readonly title: string;
   readonly text: string;
 }
 
-export interface Cost {
+export interface LossCost {
   /** A short form for a list row, such as `Region 1 would stop`. */
   readonly brief: string;
   /** The full form, such as `If you kill S3, Region 1 stops: 1 of 3 is not a majority.` */
@@ -37,9 +37,9 @@ export interface Cost {
 }
 
 /** The effect of losing a node, however it is lost. `result` is the clause that ends the sentence. */
-type Effect = Omit<Cost, 'sentence'> & { readonly result: string };
+type Effect = Omit<LossCost, 'sentence'> & { readonly result: string };
 
-const FRAMES: Readonly<Record<Loss, (node: string, result: string) => string>> = {
+const TEMPLATES: Readonly<Record<NodeLoss, (node: string, result: string) => string>> = {
   kill: (node, result) => t('If you kill {node}, {result}', { node, result }),
   pause: (node, result) => t('If you pause {node}, {result}', { node, result }),
   cut: (node, result) => t('If you cut off {node}, {result}', { node, result }),
@@ -47,7 +47,7 @@ const FRAMES: Readonly<Record<Loss, (node: string, result: string) => string>> =
   retire: (node, result) => t('If you retire {node}, {result}', { node, result }),
 };
 
-type Outage = Exclude<Loss, 'retire'>;
+type Outage = Exclude<NodeLoss, 'retire'>;
 
 const REMEDIES: Readonly<Record<Outage, (store: string) => string>> = {
   kill: (store) => t('Restarting {store} would bring the majority back.', { store }),
@@ -56,25 +56,25 @@ const REMEDIES: Readonly<Record<Outage, (store: string) => string>> = {
   destroy: (store) => t('{store} and its data would be gone for good.', { store }),
 };
 
-export function costWords(world: StableWorld, loss: Loss, node: NodeId): Cost {
+export function costWords(world: StableWorld, loss: NodeLoss, node: NodeId): LossCost {
   const { result, ...effect } = effectOf(world, loss, node);
-  return { ...effect, sentence: FRAMES[loss](nameIn(world, node), result) };
+  return { ...effect, sentence: TEMPLATES[loss](nameIn(world, node), result) };
 }
 
-function effectOf(world: StableWorld, loss: Loss, node: NodeId): Effect {
-  if (loss === 'retire') return retiring(world, node);
-  return isPdNode(node) ? losingPd(world, node) : losing(world, loss, node);
+function effectOf(world: StableWorld, loss: NodeLoss, node: NodeId): Effect {
+  if (loss === 'retire') return retireEffect(world, node);
+  return isPdNode(node) ? pdLossEffect(world, node) : storeLossEffect(world, loss, node);
 }
 
-function losing(world: StableWorld, outage: Outage, store: NodeId): Effect {
+function storeLossEffect(world: StableWorld, outage: Outage, store: NodeId): Effect {
   const costs = costOfLosing(world, store);
-  const isHarmful = costs.some(({ fate }) => fate === 'stops');
-  const points = FATES.flatMap((fate) => {
-    const regions = costs.filter((cost) => cost.fate === fate);
+  const isHarmful = costs.some(({ impact }) => impact === 'stops');
+  const points = IMPACTS.flatMap((impact) => {
+    const regions = costs.filter((cost) => cost.impact === impact);
     const [first] = regions;
     if (first === undefined) return [];
     const why = () => stopsWords(world, store, regions);
-    return [POINTS[fate](regions.length, first.id, why)];
+    return [POINTS[impact](regions.length, first.id, why)];
   });
   const isSafe =
     outage !== 'destroy' &&
@@ -92,7 +92,7 @@ function losing(world: StableWorld, outage: Outage, store: NodeId): Effect {
 type Result = Pick<Effect, 'brief' | 'result'>;
 
 function resultWords(costs: readonly RegionCost[]): Result {
-  const having = (wanted: Fate) => costs.filter(({ fate }) => fate === wanted);
+  const having = (wanted: LossImpact) => costs.filter(({ impact }) => impact === wanted);
   const stops = having('stops');
   const elects = having('elects');
   const [stopping] = stops;
@@ -155,31 +155,35 @@ function onlyRegionWords({ id: region, after }: RegionCost): string {
 }
 
 /** Regions do not need PD to serve requests, so losing it stops none. */
-function losingPd(world: StableWorld, lost: NodeId): Effect {
+function pdLossEffect(world: StableWorld, lost: NodeId): Effect {
   const members = pdMembers(world);
   const running = members.filter((each) => each !== lost && world.nodes[each]?.status === 'up');
   const hasMajority = running.some(
     (hub) => running.filter((each) => reaches(world, hub, each)).length * 2 > members.length,
   );
-  const plain = { isHarmful: false, points: [], note: null };
+  const harmless = { isHarmful: false, points: [], note: null };
   if (hasMajority)
     return pdLeader(world) === lost
-      ? { ...plain, brief: t('PD would elect a new leader'), result: t('PD elects a new leader.') }
-      : { ...plain, brief: t('PD would keep working'), result: t('PD keeps its majority.') };
+      ? {
+          ...harmless,
+          brief: t('PD would elect a new leader'),
+          result: t('PD elects a new leader.'),
+        }
+      : { ...harmless, brief: t('PD would keep working'), result: t('PD keeps its majority.') };
   const hasStopped = shortfallsOf(world).stopped.length > 0;
   return {
-    ...plain,
+    ...harmless,
     brief: hasStopped ? t('No more Regions would stop') : keepWorkingWords(mapRegions(world)),
     result: t('no Region stops, but there are no timestamps or moves.'),
   };
 }
 
 /** The worst comes first. */
-const FATES: readonly Fate[] = ['stops', 'stopped', 'elects', 'works'];
+const IMPACTS: readonly LossImpact[] = ['stops', 'stopped', 'elects', 'works'];
 
 /** A single Region is named, and several are counted. */
 const POINTS: Readonly<
-  Record<Fate, (count: number, region: RegionId, whyStops: () => string) => CostPoint>
+  Record<LossImpact, (count: number, region: RegionId, whyStops: () => string) => CostPoint>
 > = {
   stops: (count, region, whyStops) => ({
     title: t(
@@ -218,7 +222,7 @@ function stopsWords(world: StableWorld, store: NodeId, stops: readonly RegionCos
   );
   const others = missing.filter((each) => each !== store);
   return paragraph([
-    others.length === 0 ? null : asSentence(troubleWords(world, others)),
+    others.length === 0 ? null : asSentence(missingVoterWords(world, others)),
     t('{keys} could not be read or written.', { keys: keysWords(stops) }),
   ]);
 }
@@ -259,7 +263,7 @@ export function retireProblem(world: StableWorld): string | null {
     : null;
 }
 
-function retiring(world: StableWorld, store: NodeId): Effect {
+function retireEffect(world: StableWorld, store: NodeId): Effect {
   const name = nodeName(store);
   const isMember = membersOfPd(world).some(({ node }) => node === store);
   const problem =
@@ -304,7 +308,7 @@ function retiring(world: StableWorld, store: NodeId): Effect {
       : moved > 0
         ? t('PD moves its {moved, plural, one {# replica} other {# replicas}}.', { moved })
         : t('it leaves at once, because it is empty.');
-  const brief =
+  const summary =
     waiting > 0
       ? t('{waiting, plural, one {# replica} other {# replicas}} could not move yet', { waiting })
       : t(
@@ -312,7 +316,7 @@ function retiring(world: StableWorld, store: NodeId): Effect {
           { moved },
         );
   return {
-    brief,
+    brief: summary,
     result,
     isHarmful: waiting > 0,
     points,

@@ -23,7 +23,7 @@ const areCutOff: Clause = (stores, count) =>
   t('{stores} {count, plural, one {is} other {are}} cut off', { stores, count });
 
 /** A store that works can be missing from a Region only because its links to the other voters are cut. */
-const TROUBLES: Readonly<Record<StoreStatus['kind'], Clause>> = {
+const PROBLEMS: Readonly<Record<StoreStatus['kind'], Clause>> = {
   destroyed: (stores, count) =>
     t('{stores} {count, plural, one {is} other {are}} destroyed', { stores, count }),
   down: (stores, count) =>
@@ -39,17 +39,17 @@ const TROUBLES: Readonly<Record<StoreStatus['kind'], Clause>> = {
 };
 
 /** Why these voters are missing, as a clause: `S4 and S5 are down and S2 is cut off`. */
-export function troubleWords(world: StableWorld, stores: readonly NodeId[]): string {
+export function missingVoterWords(world: StableWorld, stores: readonly NodeId[]): string {
   const groups = new Map<Clause, NodeId[]>();
   for (const store of stores) {
-    const clause = TROUBLES[storeStatus(world, store).kind];
+    const clause = PROBLEMS[storeStatus(world, store).kind];
     groups.set(clause, [...(groups.get(clause) ?? []), store]);
   }
   return listed([...groups].map(([clause, group]) => clause(nodeNames(group), group.length)));
 }
 
-export const troubleSentence = (world: StableWorld, stores: readonly NodeId[]): string =>
-  asSentence(troubleWords(world, stores));
+export const missingVoterSentence = (world: StableWorld, stores: readonly NodeId[]): string =>
+  asSentence(missingVoterWords(world, stores));
 
 const IMPAIRED: Readonly<Record<Impairment, (store: string) => string>> = {
   paused: (store) => t('{store} is the leader, but paused.', { store }),

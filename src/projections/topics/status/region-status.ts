@@ -6,13 +6,13 @@ import type { Campaign, Replica } from '../../state/raft.ts';
 import { untilChange } from '../../state/until-change.ts';
 import type { StableWorld } from '../../state/world.ts';
 import { shortfallsOf, type Availability } from './availability.ts';
-import { candidatesOf, isAlive, leadersOf, termSpans } from '../cluster/questions.ts';
+import { candidatesOf, isAlive, leadersOf, termSpans } from '../cluster/selectors.ts';
 import { mapRegions, reachesMajority } from '../cluster/region-map.ts';
 
 /** A problem that keeps a leader from working. `cut-off` means that it cannot reach a majority, in one or both directions. */
 export type Impairment = 'paused' | 'cut-off' | 'disk-stuck' | 'disk-full' | 'disk-almost-full';
 
-export interface Candidate extends Replica {
+export interface CandidateReplica extends Replica {
   readonly campaign: Campaign;
 }
 
@@ -35,7 +35,7 @@ export type RegionStatus =
   /** The candidates are in the order of their terms, newest first. `leader` is an old one that has not stepped down. */
   | {
       readonly kind: 'electing';
-      readonly candidates: readonly [Candidate, ...Candidate[]];
+      readonly candidates: readonly [CandidateReplica, ...CandidateReplica[]];
       readonly leader: Replica | null;
     }
   /** A majority could elect a leader, but no voter has asked yet. */
@@ -72,9 +72,9 @@ function diagnose(world: StableWorld, region: RegionId): RegionStatus {
     return { kind: 'no-majority', availability, alive, leader };
   }
   const impairment = leader === null ? null : impairmentOf(world, leader);
-  const isHeard = leader !== null && impairment !== 'paused' && impairment !== 'cut-off';
+  const isReachable = leader !== null && impairment !== 'paused' && impairment !== 'cut-off';
   const [candidate, ...moreCandidates] = runningCandidates(world, region).filter(
-    (each) => !isHeard || threatens(world, each, leader),
+    (each) => !isReachable || threatens(world, each, leader),
   );
   if (candidate !== undefined)
     return { kind: 'electing', candidates: [candidate, ...moreCandidates], leader };
@@ -94,7 +94,7 @@ function missing(world: StableWorld, region: RegionId): RegionStatus {
   return { kind: 'absent', mergedInto: merge?.target.id ?? null };
 }
 
-const isNetworkAndStoresWhole = untilChange(
+const isFaultFree = untilChange(
   (world) =>
     Object.values(world.links).every(({ cut }) => !cut) &&
     Object.values(world.nodes).every(
@@ -104,7 +104,7 @@ const isNetworkAndStoresWhole = untilChange(
 );
 
 function impairmentOf(world: StableWorld, { store, region }: Replica): Impairment | null {
-  if (isNetworkAndStoresWhole(world)) return null;
+  if (isFaultFree(world)) return null;
   const { status, diskFault } = world.nodes[store] ?? {};
   if (status === 'paused') return 'paused';
   if (!reachesMajority(world, region, store)) return 'cut-off';
@@ -113,16 +113,16 @@ function impairmentOf(world: StableWorld, { store, region }: Replica): Impairmen
 }
 
 /** A paused candidate requests no votes, and one that was removed from the Region gets none. */
-function runningCandidates(world: StableWorld, region: RegionId): Candidate[] {
+function runningCandidates(world: StableWorld, region: RegionId): CandidateReplica[] {
   const peers = world.regions[region]?.region.peers ?? [];
   return candidatesOf(world, region).filter(
-    (replica): replica is Candidate =>
+    (replica): replica is CandidateReplica =>
       world.nodes[replica.store]?.status === 'up' && peers.some(({ id }) => id === replica.peer),
   );
 }
 
 /** A pre-vote cannot disrupt a leader that the others can reach, and neither can a candidate that they cannot reach. */
-const threatens = (world: StableWorld, candidate: Candidate, leader: Replica): boolean =>
+const threatens = (world: StableWorld, candidate: CandidateReplica, leader: Replica): boolean =>
   candidate.campaign.kind === 'vote' &&
   candidate.campaign.term > leader.term &&
   reachesMajority(world, candidate.region, candidate.store);

@@ -48,16 +48,16 @@ export function repairWords(
   const state = known.find((each) => each.node === store)?.state;
   if (node === undefined || others.length > 0 || node.status === 'up') return null;
   if (state !== 'Up' && state !== 'Disconnected') return null;
-  const patience = microsOf(world.settings['pd.max-store-down-time']);
+  const downTime = microsOf(world.settings['pd.max-store-down-time']);
   // A new leader of PD counts from when it took over.
   const isSameLeader = world.pd.group.since <= node.since;
   const isUndisturbed =
     isSameLeader &&
     world.timeline.faults.every(
       ({ at, command }) =>
-        at === node.since || at < node.since - patience || HARMLESS.includes(command.type),
+        at === node.since || at < node.since - downTime || HARMLESS.includes(command.type),
     );
-  const left = Math.round((node.since + patience - now) / SECOND);
+  const left = Math.round((node.since + downTime - now) / SECOND);
   return isUndisturbed && left > 0 && reaches(world, pd, regions[0]?.working[0] ?? '')
     ? t(
         'In about {seconds}\u00a0s, PD starts replacing the missing {count, plural, one {replica} other {replicas}}.',

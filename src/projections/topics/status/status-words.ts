@@ -15,9 +15,9 @@ import {
 } from './region-status.ts';
 
 /** Shorter durations are not worth showing. */
-const NOTICED: Micros = 10_000;
+const MIN_SHOWN_TIME: Micros = 10_000;
 
-interface Asked {
+interface PhraseContext {
   readonly world: StableWorld;
   readonly region: RegionId;
   readonly at: Micros;
@@ -26,7 +26,7 @@ interface Asked {
 interface Wording<Status> {
   label(status: Status): string;
   /** If there is no phrase, the label is used instead. */
-  phrase?(status: Status, asked: Asked): string | null;
+  phrase?(status: Status, context: PhraseContext): string | null;
 }
 
 const leaderIn = ({ leader }: { readonly leader: Replica }): { store: string; term: number } => ({
@@ -70,26 +70,32 @@ const WORDINGS: { readonly [Kind in RegionStatus['kind']]: Wording<StatusOfKind<
   },
   'no-majority': {
     label: () => t('no majority'),
-    phrase: (status, asked) =>
-      status.leader === null ? vacancy(asked, t('no majority')) : fullDisks(status, asked),
+    phrase: (status, context) =>
+      status.leader === null
+        ? leaderlessPhrase(context, t('no majority'))
+        : fullDisks(status, context),
   },
   electing: {
     label: ({ leader }) => (leader === null ? t('no leader') : t('electing')),
-    phrase: ({ leader }, asked) => (leader === null ? vacancy(asked, t('electing')) : null),
+    phrase: ({ leader }, context) =>
+      leader === null ? leaderlessPhrase(context, t('electing')) : null,
   },
-  leaderless: { label: () => t('no leader'), phrase: (_, asked) => vacancy(asked, t('waiting')) },
+  leaderless: {
+    label: () => t('no leader'),
+    phrase: (_, context) => leaderlessPhrase(context, t('waiting')),
+  },
   impaired: {
     label: (status) => IMPAIRED[status.impairment].label(leaderIn(status)),
-    phrase: (status, asked) => IMPAIRED[status.impairment].phrase(leaderIn(status), asked),
+    phrase: (status, context) => IMPAIRED[status.impairment].phrase(leaderIn(status), context),
   },
   rivals: {
     label: ({ rivals }) =>
       t('{count, plural, =2 {two leaders} other {# leaders}}', { count: rivals.length + 1 }),
-    phrase: tenure,
+    phrase: leadershipPhrase,
   },
   led: {
     label: ({ leader }) => t('{store} leads', { store: nodeName(leader.store) }),
-    phrase: tenure,
+    phrase: leadershipPhrase,
   },
 };
 
@@ -104,23 +110,26 @@ export function statusPhrase(world: StableWorld, region: RegionId, at: Micros): 
   return wordingOf(status).phrase?.(status, { world, region, at }) ?? statusLabel(status);
 }
 
-function tenure(status: StatusOfKind<'led' | 'rivals'>, { at }: Asked): string {
+function leadershipPhrase(status: StatusOfKind<'led' | 'rivals'>, { at }: PhraseContext): string {
   const { store, term } = leaderIn(status);
   const time = at - status.leader.since;
-  return time < NOTICED
+  return time < MIN_SHOWN_TIME
     ? t('{store} leads term {term}', { store, term })
     : t('{store} has led term {term} for {time}', { store, term, time: duration(time) });
 }
 
-function vacancy({ world, region, at }: Asked, state: string): string {
+function leaderlessPhrase({ world, region, at }: PhraseContext, state: string): string {
   const time = at - (lastLeadership(world, region)?.endedAt ?? 0);
-  return time < NOTICED
+  return time < MIN_SHOWN_TIME
     ? t('no leader, {state}', { state })
     : t('no leader for {time}, {state}', { time: duration(time), state });
 }
 
 /** Stores with full disks still vote and answer their leader, so “no majority” would mislead. */
-function fullDisks({ availability }: StatusOfKind<'no-majority'>, { world }: Asked): string | null {
+function fullDisks(
+  { availability }: StatusOfKind<'no-majority'>,
+  { world }: PhraseContext,
+): string | null {
   const missing = missingVoters(world, [availability]).map((store) => world.nodes[store]);
   if (missing.some((node) => node?.status !== 'up' || node.diskFault.type !== 'full')) return null;
   return t('{count} of {voters} disks {count, plural, one {is} other {are}} full', {

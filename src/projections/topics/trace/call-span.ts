@@ -2,13 +2,13 @@
 
 import { t } from '../../../language/translate.ts';
 import { isPdNode, type Micros, type NodeId } from '../../../tikv/ids.ts';
-import { deathsIn, during, last, type Asked, having } from '../journal/search.ts';
+import { deathsIn, during, last, type Query, having } from '../journal/search.ts';
 import { nameIn } from '../../state/format.ts';
-import { fateOf, refusalIn, type Call, type Sent, callId } from '../journal/calls.ts';
+import { deliveryOf, refusalIn, type RpcCall, type SendRecord, callId } from '../journal/calls.ts';
 import { hopsTo, pausedSpan, travelSpan } from './hops.ts';
 import { inputOf, recordsIn } from '../journal/inputs.ts';
 import { callKind, callLabel, failureLabel } from './span-words.ts';
-import { spanOf, waitSpan, within, type Moment } from './spans.ts';
+import { newSpan, waitSpan, within, type Timepoint } from './spans.ts';
 import { storeSpans } from './store-spans.ts';
 import type { SpanFacts, TraceSpan } from './trace.ts';
 import { refusalFacts } from './refusal-facts.ts';
@@ -21,29 +21,30 @@ export interface CallEnd {
   readonly error?: 'timed-out' | 'unreachable' | undefined;
 }
 
-export function callSpan(asked: Asked, call: Call, { to, isOpen, error }: CallEnd): TraceSpan {
+export function callSpan(query: Query, call: RpcCall, { to, isOpen, error }: CallEnd): TraceSpan {
   const { sent, reply } = call;
   const { from: client, message } = sent.event;
   const node = reply?.event.from ?? (call.repeats.at(-1) ?? sent).event.to;
-  const isHeard = reply !== null && fateOf(asked, reply, to)?.event.type === 'network/delivered';
-  const failure = error ?? (isHeard ? refusalIn(reply) : null);
+  const isReceived =
+    reply !== null && deliveryOf(query, reply, to)?.event.type === 'network/delivered';
+  const failure = error ?? (isReceived ? refusalIn(reply) : null);
   const isOurs = having({ client, request: callId(sent) });
   const refusal =
     failure === null || error !== undefined
       ? undefined
-      : recordsIn(reply && inputOf(asked, reply), 'raftstore/request-refused').find(isOurs);
+      : recordsIn(reply && inputOf(query, reply), 'raftstore/request-refused').find(isOurs);
 
   const facts: SpanFacts = {
     ...('context' in message && { region: message.context.regionId }),
     ...(failure !== null && { error: failure }),
-    ...(refusal && refusalFacts(asked, refusal, sent)),
+    ...(refusal && refusalFacts(query, refusal, sent)),
     record: sent.n,
   };
-  const children = within(partsOfCall(asked, call, to), { from: sent.at, to }, isOpen);
-  return spanOf(sent, to, {
+  const children = within(partsOfCall(query, call, to), { from: sent.at, to }, isOpen);
+  return newSpan(sent, to, {
     kind: failure === null ? callKind(message) : 'failed',
     label: failure === null ? callLabel(message) : failureLabel(call, facts.hidden ?? failure),
-    where: nameIn(asked.world, node),
+    where: nameIn(query.world, node),
     isOpen,
     nodes: [client, node],
     facts,
@@ -52,95 +53,100 @@ export function callSpan(asked: Asked, call: Call, { to, isOpen, error }: CallEn
 }
 
 function partsOfCall(
-  asked: Asked,
-  { sent: first, repeats, reply: given }: Call,
+  query: Query,
+  { sent: first, repeats, reply: sentReply }: RpcCall,
   to: Micros,
 ): TraceSpan[] {
-  const reply = given !== null && given.at <= to ? given : null;
+  const reply = sentReply !== null && sentReply.at <= to ? sentReply : null;
   // If the request was sent several times, the reply belongs to a copy that had reached the replying node. That need
   // not be the last copy, which may still be on its way.
-  const isAnswered = (each: Sent): boolean =>
+  const isAnswered = (each: SendRecord): boolean =>
     reply === null
       ? each.at <= to
       : each.event.to === reply.event.from &&
-        fateOf(asked, each, reply.at)?.event.type === 'network/delivered';
+        deliveryOf(query, each, reply.at)?.event.type === 'network/delivered';
   const sent = repeats.findLast(isAnswered) ?? first;
   const { from: client, to: node, message } = sent.event;
-  const unanswered = (since: Moment, until: Micros): TraceSpan =>
+  const unanswered = (since: Timepoint, until: Micros): TraceSpan =>
     waitSpan(since, until, {
       wait: isPdNode(node) ? 'pd' : 'answer',
       nodes: [client, node],
-      name: nameIn(asked.world, client),
+      name: nameIn(query.world, client),
       facts: { ...('context' in message && { region: message.context.regionId }), record: first.n },
     });
   // A lost message achieves nothing, so its time in transit counts as waiting rather than as network time.
-  const inVain = (span: TraceSpan, lost: Moment): TraceSpan[] => {
+  const wasted = (span: TraceSpan, lost: Timepoint): TraceSpan[] => {
     const wait = unanswered(lost, to);
     return [{ ...span, cost: wait.cost, facts: wait.facts }, wait];
   };
-  const request = way(asked, sent, to, [t('The request travels'), t('The request is lost')]);
+  const request = transit(query, sent, to, [t('The request travels'), t('The request is lost')]);
   const spans = [unanswered(first, sent.at)];
-  if (request.lost !== null) return [...spans, ...inVain(request.span, request.lost)];
+  if (request.lost !== null) return [...spans, ...wasted(request.span, request.lost)];
   spans.push(request.span);
   if (request.arrived === null) return spans;
 
-  const stop = reply === null ? stopOf(asked, node, request.arrived, to) : null;
+  const stop = reply === null ? stopOf(query, node, request.arrived, to) : null;
   const until = reply?.at ?? stop?.at ?? to;
-  const begun = resumeOf(asked, node, request.arrived, until);
-  spans.push(pausedSpan(asked, node, request.arrived, begun.at));
+  const begun = resumeOf(query, node, request.arrived, until);
+  spans.push(pausedSpan(query, node, request.arrived, begun.at));
   if ('context' in message) {
     const { regionId: region } = message.context;
-    spans.push(...storeSpans(asked, { sent, store: node, region, begun, reply, to: until }));
+    spans.push(...storeSpans(query, { sent, store: node, region, begun, reply, to: until }));
   } else {
-    const hops = reply === null ? [] : pdHops(asked, reply, begun.at);
+    const hops = reply === null ? [] : pdHops(query, reply, begun.at);
     spans.push(unanswered(begun, hops[0]?.from ?? until), ...hops);
   }
   if (reply === null) return stop === null ? spans : [...spans, unanswered(stop, to)];
 
-  const answer = way(asked, reply, to, [t('The answer travels'), t('The answer is lost')]);
-  if (answer.lost !== null) return [...spans, ...inVain(answer.span, answer.lost)];
+  const answer = transit(query, reply, to, [t('The answer travels'), t('The answer is lost')]);
+  if (answer.lost !== null) return [...spans, ...wasted(answer.span, answer.lost)];
   return [...spans, answer.span, ...(answer.arrived ? [unanswered(answer.arrived, to)] : [])];
 }
 
-function way(asked: Asked, sent: Sent, to: Micros, [travels, isLost]: readonly [string, string]) {
-  const fate = fateOf(asked, sent, to);
-  const lost = fate?.event.type === 'network/lost' ? fate : null;
+function transit(
+  query: Query,
+  sent: SendRecord,
+  to: Micros,
+  [travels, isLost]: readonly [string, string],
+) {
+  const delivery = deliveryOf(query, sent, to);
+  const lost = delivery?.event.type === 'network/lost' ? delivery : null;
   const label = lost === null ? travels : isLost;
-  const span = travelSpan(asked, sent, fate?.at ?? to, { kind: 'travel', label });
-  return { span, lost, arrived: lost === null ? fate : null };
+  const span = travelSpan(query, sent, delivery?.at ?? to, { kind: 'travel', label });
+  return { span, lost, arrived: lost === null ? delivery : null };
 }
 
 /**
  * Returns when the node stopped working on a call, because it died or entered a pause that lasted until `to`. Returns
  * null if neither happened.
  */
-function stopOf(asked: Asked, node: NodeId, arrival: Moment, to: Micros): Moment | null {
-  const pause = pauseAt(asked, node, to);
-  const stops: Moment[] = deathsIn(asked, node, { from: arrival.at, to });
+function stopOf(query: Query, node: NodeId, arrival: Timepoint, to: Micros): Timepoint | null {
+  const pause = pauseAt(query, node, to);
+  const stops: Timepoint[] = deathsIn(query, node, { from: arrival.at, to });
   if (pause !== null) stops.push(pause.n > arrival.n ? pause : arrival);
   return stops.toSorted((a, b) => a.n - b.n)[0] ?? null;
 }
 
 /** If the node was paused just before `at`, returns the start of that pause. */
-export function pauseAt(asked: Asked, node: NodeId, at: Micros): Moment | null {
+export function pauseAt(query: Query, node: NodeId, at: Micros): Timepoint | null {
   const isOurs = ({ event }: { event: { node: NodeId } }): boolean => event.node === node;
-  const pause = last(asked, 'node/paused', at - 1, isOurs);
+  const pause = last(query, 'node/paused', at - 1, isOurs);
   const isOver = (['node/resumed', 'node/killed', 'node/destroyed'] as const).some(
-    (type) => (last(asked, type, at - 1, isOurs)?.n ?? -1) > (pause?.n ?? -1),
+    (type) => (last(query, type, at - 1, isOurs)?.n ?? -1) > (pause?.n ?? -1),
   );
   return isOver ? null : pause;
 }
 
 /** Returns when the node began to handle a message: on arrival or, if the node was paused, when it resumed. */
-function resumeOf(asked: Asked, node: NodeId, arrival: Moment, until: Micros): Moment {
-  if (pauseAt(asked, node, arrival.at) === null) return arrival;
+function resumeOf(query: Query, node: NodeId, arrival: Timepoint, until: Micros): Timepoint {
+  if (pauseAt(query, node, arrival.at) === null) return arrival;
   const later = { from: arrival.at, to: until };
-  const [resumed] = during(asked, 'node/resumed', later, ({ event }) => event.node === node);
+  const [resumed] = during(query, 'node/resumed', later, ({ event }) => event.node === node);
   return resumed ?? { n: arrival.n, at: until };
 }
 
-const pdHops = (asked: Asked, reply: Sent, since: Micros): TraceSpan[] =>
-  hopsTo(asked, inputOf(asked, reply), since, {
+const pdHops = (query: Query, reply: SendRecord, since: Micros): TraceSpan[] =>
+  hopsTo(query, inputOf(query, reply), since, {
     kind: 'replicate',
     facts: {},
     labelOf: ({ type }) => (type === 'pd-raft' ? t('PD’s members exchange a message') : null),

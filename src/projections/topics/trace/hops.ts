@@ -3,22 +3,22 @@
 import { t } from '../../../language/translate.ts';
 import { sameId } from '../../../sim/record-id.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
-import type { Message } from '../../../tikv/node/message.ts';
-import { during, type Asked } from '../journal/search.ts';
+import type { NodeMessage } from '../../../tikv/node/message.ts';
+import { during, type Query } from '../journal/search.ts';
 import { nameIn } from '../../state/format.ts';
-import { fateOf, type Sent } from '../journal/calls.ts';
-import { inputOf, triggerOf, type Input } from '../journal/inputs.ts';
-import { spanOf, waitSpan, type Moment } from './spans.ts';
+import { deliveryOf, type SendRecord } from '../journal/calls.ts';
+import { inputOf, triggerOf, type InputRecords } from '../journal/inputs.ts';
+import { newSpan, waitSpan, type Timepoint } from './spans.ts';
 import type { SpanFacts, SpanKind, TraceSpan } from './trace.ts';
 
 export function travelSpan(
-  { world }: Asked,
-  sent: Sent,
+  { world }: Query,
+  sent: SendRecord,
   to: Micros,
   fields: Pick<TraceSpan, 'kind' | 'label'> & Partial<TraceSpan>,
 ): TraceSpan {
   const { from: sender, to: receiver } = sent.event;
-  return spanOf(sent, to, {
+  return newSpan(sent, to, {
     where: t('{from} to {to}', { from: nameIn(world, sender), to: nameIn(world, receiver) }),
     cost: 'network',
     nodes: [sender, receiver],
@@ -27,59 +27,68 @@ export function travelSpan(
   });
 }
 
-export const pausedSpan = ({ world }: Asked, node: NodeId, since: Moment, to: Micros): TraceSpan =>
-  waitSpan(since, to, { wait: 'paused', nodes: [node], name: nameIn(world, node) });
+export const pausedSpan = (
+  { world }: Query,
+  node: NodeId,
+  since: Timepoint,
+  to: Micros,
+): TraceSpan => waitSpan(since, to, { wait: 'paused', nodes: [node], name: nameIn(world, node) });
 
 /** Describes one kind of work that a node does to serve a request, and how that work appears in a trace. */
-export interface Work {
+export interface TracedWork {
   readonly kind: SpanKind;
   readonly facts: SpanFacts;
   /** Returns the label for a message that is part of this work, or null if the message is unrelated. */
-  readonly labelOf: (message: Message, receiver: string) => string | null;
+  readonly labelOf: (message: NodeMessage, receiver: string) => string | null;
 }
 
 /**
  * Returns the chain of messages and disk writes that led to the input `end`, oldest first. The chain is followed
  * backward until a hop does not belong to `work` or began before `since`.
  */
-export function hopsTo(asked: Asked, end: Input, since: Micros, work: Work): TraceSpan[] {
+export function hopsTo(
+  query: Query,
+  end: InputRecords,
+  since: Micros,
+  work: TracedWork,
+): TraceSpan[] {
   const { kind, facts, labelOf } = work;
   const hops: TraceSpan[] = [];
   for (let input = end; input[0].at > since;) {
     const [{ at, id, event }] = input;
-    const trigger = triggerOf(asked, input, since);
+    const trigger = triggerOf(query, input, since);
     if (trigger === null) break;
-    const node = nameIn(asked.world, id.node);
+    const node = nameIn(query.world, id.node);
     if (event.type === 'disk/durable') {
       const label = t('{node} saves it', { node });
       const where = t('disk');
       hops.unshift(
-        spanOf(trigger, at, { kind: 'disk', label, where, cost: 'disk', nodes: [id.node], facts }),
+        newSpan(trigger, at, { kind: 'disk', label, where, cost: 'disk', nodes: [id.node], facts }),
       );
     } else {
       if (trigger.event.type !== 'network/sent' || trigger.event.to !== id.node) break;
       const sent = { ...trigger, event: trigger.event };
       const label = labelOf(sent.event.message, node);
-      const arrival = fateOf(asked, sent, at);
+      const arrival = deliveryOf(query, sent, at);
       if (label === null || arrival?.event.type !== 'network/delivered') break;
       // If the network held this message back, its time counts as a wait and not as a hop.
-      if (sent.event.message.type === 'raft' && wasHeld(asked, sent, at)) break;
+      if (sent.event.message.type === 'raft' && wasHeld(query, sent, at)) break;
       const hasWaited = arrival.at < at;
       // A node handles a message as soon as it arrives, unless the node is paused. Any other delay means that the real
       // trigger was a timer, so the chain ends here. The message only appears to be the cause: if handling a message
       // produces no record, the timers that it sets are attributed to the message itself.
-      if (hasWaited && !hasResumed(asked, id.node, at)) break;
-      if (hasWaited) hops.unshift(pausedSpan(asked, id.node, arrival, at));
-      hops.unshift(travelSpan(asked, sent, arrival.at, { kind, label, facts }));
+      if (hasWaited && !hasResumed(query, id.node, at)) break;
+      if (hasWaited) hops.unshift(pausedSpan(query, id.node, arrival, at));
+      hops.unshift(travelSpan(query, sent, arrival.at, { kind, label, facts }));
     }
-    input = inputOf(asked, trigger);
+    input = inputOf(query, trigger);
   }
   return hops;
 }
 
-const wasHeld = (asked: Asked, { at, id }: Sent, to: Micros): boolean =>
-  during(asked, 'network/held', { from: at, to }, ({ event }) => sameId(event.sent, id)).length > 0;
+const wasHeld = (query: Query, { at, id }: SendRecord, to: Micros): boolean =>
+  during(query, 'network/held', { from: at, to }, ({ event }) => sameId(event.sent, id)).length > 0;
 
-const hasResumed = (asked: Asked, node: NodeId, at: Micros): boolean =>
-  during(asked, 'node/resumed', { from: at, to: at }, ({ event }) => event.node === node).length >
+const hasResumed = (query: Query, node: NodeId, at: Micros): boolean =>
+  during(query, 'node/resumed', { from: at, to: at }, ({ event }) => event.node === node).length >
   0;

@@ -4,7 +4,7 @@ import { isLoadOp } from '../../../tikv/client/load-runner.ts';
 import type { Operation } from '../../state/clients.ts';
 import { isSetupOp } from '../../state/samples.ts';
 import type { World } from '../../state/world.ts';
-import { operationOfDeed } from '../clients/step-requests.ts';
+import { operationOfCommand } from '../clients/step-requests.ts';
 
 type Subject = { type: 'operation'; op: number } | { type: 'transaction'; name: string };
 
@@ -17,17 +17,17 @@ export function newestSubject(world: World, highlight: readonly string[]): Subje
   if (txn !== undefined) return { type: 'transaction', name: txn.name };
   const all = Object.values(world.clients);
   const marked = all.filter(({ node }) => highlight.includes(`client:${node}`));
-  const isGiven = ({ op }: Operation): boolean => !isLoadOp(op) && !isSetupOp(world, op);
+  const isUserOp = ({ op }: Operation): boolean => !isLoadOp(op) && !isSetupOp(world, op);
   const ops = (marked.length > 0 ? marked : all)
     .flatMap(({ open, ended }) => [...open, ...ended])
-    .filter(isGiven)
+    .filter(isUserOp)
     .map(({ op }) => op);
   if (ops.length === 0) return null;
   const newest = Math.max(...ops);
   // A step's last request may not be its main one, and `continue` belongs to an older commit.
-  const deed = world.deeds.list.findLast(
+  const issued = world.deeds.list.findLast(
     ({ op, command }) =>
       op === newest || (command.type === 'continue-commit' && marked.length === 0),
   );
-  return { type: 'operation', op: (deed && operationOfDeed(world, deed)?.op) ?? newest };
+  return { type: 'operation', op: (issued && operationOfCommand(world, issued)?.op) ?? newest };
 }

@@ -5,34 +5,41 @@ import { t } from '../../../language/translate.ts';
 import { microsOf } from '../../../tikv/config.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { requestWords } from '../clients/request-words.ts';
-import { earlierMark } from '../commands/all.ts';
-import { givenEarlier } from '../commands/given.ts';
-import { atNow, during, having, last, type Asked, type Span } from '../journal/search.ts';
+import { earlierMark } from '../commands/command-words.ts';
+import { issuedEarlier } from '../commands/issued-command.ts';
+import { atNow, during, having, last, type Query, type Interval } from '../journal/search.ts';
 import { nodeName, series } from '../../state/format.ts';
 import { callSpan, pauseAt, type CallEnd } from './call-span.ts';
-import { fateOf, refusalIn, type Call } from '../journal/calls.ts';
+import { deliveryOf, refusalIn, type RpcCall } from '../journal/calls.ts';
 import { pausedSpan } from './hops.ts';
 import { recordsIn } from '../journal/inputs.ts';
-import { courseOf, failureIn, pathOf, type Course, type Leg, type Path } from './path.ts';
+import {
+  lifetimeOf,
+  failureIn,
+  criticalPathOf,
+  type OpLifetime,
+  type PathLeg,
+  type CriticalPath,
+} from './critical-path.ts';
 import { callKind, callLabel, requestType } from './span-words.ts';
-import { aside, spanOf, waitSpan, type Moment } from './spans.ts';
+import { offPath, newSpan, waitSpan, type Timepoint } from './spans.ts';
 import type { SpanKind, Trace, TraceMark, TraceSpan } from './trace.ts';
-import { withWaits, type Row } from './waits.ts';
+import { withWaits, type PathRow } from './waits.ts';
 
 /** A trace shows at most this many calls that are not on the operation's critical path. */
 const OTHERS_MAX = 24;
 
 /** Builds the trace of operation `op`. Returns null if the journal has no record of its start. */
-export function traceOperation(question: Asked, op: number): Trace | null {
+export function traceOperation(question: Query, op: number): Trace | null {
   const asked = atNow(question);
-  const course = courseOf(asked, op);
-  return course && traceOf(asked, course);
+  const lifetime = lifetimeOf(asked, op);
+  return lifetime && traceOf(asked, lifetime);
 }
 
-export function traceOf(asked: Asked, course: Course): Trace {
-  const { op, client, started, ended, death, to } = course;
-  const path = pathOf(asked, course);
-  const queued = queueSpans(course, path);
+export function traceOf(query: Query, lifetime: OpLifetime): Trace {
+  const { op, client, started, ended, death, to } = lifetime;
+  const path = criticalPathOf(query, lifetime);
+  const queued = queueSpans(lifetime, path);
   const begun = queued.at(-1)?.to ?? started.at;
   const lost = waitSpan({ ...started, at: begun }, path.legs[0]?.start[0].at ?? to, {
     wait: 'unknown',
@@ -40,9 +47,9 @@ export function traceOf(asked: Asked, course: Course): Trace {
     name: nodeName(client),
   });
   const others = new Set(path.others.slice(0, OTHERS_MAX));
-  const rows = path.legs.flatMap((leg) => rowsOf(asked, course, leg, others));
+  const rows = path.legs.flatMap((leg) => rowsOf(query, lifetime, leg, others));
   const isOpen = ended === null && death === null;
-  const deciding = [...queued, lost, ...withWaits(asked, rows)].filter(
+  const deciding = [...queued, lost, ...withWaits(query, rows)].filter(
     (span) => span.to > span.from,
   );
   const span = { from: started.at, to };
@@ -57,28 +64,28 @@ export function traceOf(asked: Asked, course: Course): Trace {
     end: ended !== null ? 'ended' : isOpen ? 'open' : 'abandoned',
     spans: [
       ...deciding.map((each) => (isOpen && each.to === to ? { ...each, isOpen } : each)),
-      ...[...others].map((call) => otherSpan(asked, course, call)),
+      ...[...others].map((call) => otherSpan(query, lifetime, call)),
     ].toSorted((a, b) => a.from - b.from),
-    marks: marksIn(asked, span),
+    marks: marksIn(query, span),
   };
 }
 
-export const marksIn = (asked: Asked, span: Span): TraceMark[] =>
+export const marksIn = (query: Query, span: Interval): TraceMark[] =>
   during(
-    asked,
+    query,
     'command/given',
     span,
-    ({ at, event }) => earlierMark(asked.world, at, event.command).kind === 'fault',
+    ({ at, event }) => earlierMark(query.world, at, event.command).kind === 'fault',
   )
     // A fault that was injected at the instant when the operation ended came too late to affect it.
-    .filter(({ at }) => at < span.to || span.to === asked.world.at)
+    .filter(({ at }) => at < span.to || span.to === query.world.at)
     .map(({ at, n, event }) => ({
       at,
       n,
-      given: givenEarlier(asked.world, { at, command: event.command }),
+      given: issuedEarlier(query.world, { at, command: event.command }),
     }));
 
-function queueSpans({ client, started, to }: Course, { queue }: Path): TraceSpan[] {
+function queueSpans({ client, started, to }: OpLifetime, { queue }: CriticalPath): TraceSpan[] {
   const waiting = { wait: 'queue', nodes: [client], name: nodeName(client) } as const;
   return queue.map(({ op, end }, i) => {
     const since = queue[i - 1]?.end ?? started;
@@ -91,27 +98,27 @@ function queueSpans({ client, started, to }: Course, { queue }: Path): TraceSpan
  * Returns the trace rows for a leg, which is one call or sleep on the critical path. The leg's own row is followed by
  * rows for any time that the client then spent asleep or paused.
  */
-function rowsOf(asked: Asked, course: Course, leg: Leg, others: Set<Call>): Row[] {
-  const { op, client } = course;
+function rowsOf(query: Query, lifetime: OpLifetime, leg: PathLeg, others: Set<RpcCall>): PathRow[] {
+  const { op, client } = lifetime;
   const [first] = leg.start;
-  const to = leg.end?.[0].at ?? course.to;
+  const to = leg.end?.[0].at ?? lifetime.to;
   const name = nodeName(client);
   if (leg.type === 'held')
     return [{ span: waitSpan(first, to, { wait: 'held', nodes: [client], name }) }];
-  const isOpen = leg.end === null && course.death === null;
-  const pause = pauseAt(asked, client, to);
-  const due = dueOf(asked, leg, to);
+  const isOpen = leg.end === null && lifetime.death === null;
+  const pause = pauseAt(query, client, to);
+  const due = dueOf(query, leg, to);
   const error =
-    leg.type === 'call' ? (failureIn(leg.end, op)?.type ?? silenceOf(asked, leg, due)) : undefined;
+    leg.type === 'call' ? (failureIn(leg.end, op)?.type ?? silenceOf(query, leg, due)) : undefined;
   // A paused client does not handle an answer or an expired timer until it resumes.
   const resting = pause === null ? to : Math.max(first.at, pause.at, due?.at ?? 0);
-  const heard = leg.type === 'call' && error === undefined ? due : null;
-  const end = heard?.at ?? resting;
-  const rest = (since: Moment, until: Micros): TraceSpan =>
+  const received = leg.type === 'call' && error === undefined ? due : null;
+  const end = received?.at ?? resting;
+  const rest = (since: Timepoint, until: Micros): TraceSpan =>
     waitSpan(since, until, { wait: 'backoff', nodes: [client], name });
   const tails = [
-    heard && rest(heard, resting),
-    pause && pausedSpan(asked, client, { at: resting, n: pause.n }, to),
+    received && rest(received, resting),
+    pause && pausedSpan(query, client, { at: resting, n: pause.n }, to),
   ].flatMap((span) => (span && span.from < span.to ? { span } : []));
   if (leg.type === 'rest') return [{ span: rest(first, end) }, ...tails];
   if (leg.type === 'backoff') {
@@ -121,7 +128,7 @@ function rowsOf(asked: Asked, course: Course, leg: Leg, others: Set<Call>): Row[
       record: leg.backoff.n,
     };
     const label = t('Back off');
-    const span = spanOf(leg.backoff, end, {
+    const span = newSpan(leg.backoff, end, {
       kind: 'wait',
       label,
       where: name,
@@ -134,10 +141,15 @@ function rowsOf(asked: Asked, course: Course, leg: Leg, others: Set<Call>): Row[
     const backoff = kind === 'txnRestart' ? 'restart' : isLock ? 'lock' : 'error';
     return [{ span, backoff, isAsking: isLock }, ...tails];
   }
-  const own = callSpan(asked, leg.call, { to: end, isOpen: isOpen && end === to, error });
+  const own = callSpan(query, leg.call, { to: end, isOpen: isOpen && end === to, error });
   const [met] = recordsIn(leg.end, 'client/lock-met').filter(({ event }) => event.op === op);
   const lock = met && { lock: { key: met.event.key, startTs: met.event.lockTs }, record: met.n };
-  const span = withSiblings(asked, course, { ...leg, span: named(asked, op, own, leg) }, others);
+  const span = withSiblings(
+    query,
+    lifetime,
+    { ...leg, span: labelTimestamp(query, op, own, leg) },
+    others,
+  );
   const isAsking = ASKING.includes(callKind(leg.call.sent.event.message));
   const coming = own.isOpen && leg.call.reply !== null ? refusalIn(leg.call.reply) : null;
   return [{ span, met: lock, isAsking, coming }, ...tails];
@@ -148,11 +160,12 @@ function rowsOf(asked: Asked, course: Course, leg: Leg, others: Set<Call>): Row[
  * not always say: a read that has used up its backoff tries the next replica without recording the failure.
  */
 function silenceOf(
-  { world }: Asked,
-  { start, end, call }: Leg & { type: 'call' },
-  heard: Moment | null,
+  { world }: Query,
+  { start, end, call }: PathLeg & { type: 'call' },
+  received: Timepoint | null,
 ): CallEnd['error'] {
-  if (end === null || heard !== null || !('context' in call.sent.event.message)) return undefined;
+  if (end === null || received !== null || !('context' in call.sent.event.message))
+    return undefined;
   const hasWaited = end[0].at - start[0].at >= microsOf(world.settings['client.rpc-timeout']);
   return hasWaited ? 'timed-out' : 'unreachable';
 }
@@ -163,18 +176,18 @@ const ASKING: readonly SpanKind[] = ['timestamp', 'lookup', 'resolve', 'rollback
  * Returns the moment at which the client could stop waiting. For a call, that is the arrival of the reply, or null if
  * none arrived by `to`. For a backoff, it is the end of the sleep, capped at `to`.
  */
-function dueOf(asked: Asked, leg: Leg, to: Micros): Moment | null {
+function dueOf(query: Query, leg: PathLeg, to: Micros): Timepoint | null {
   if (leg.type === 'backoff') {
     const { at, n, event } = leg.backoff;
     return { at: Math.min(to, at + microsOf(event.waitMs)), n };
   }
-  const fate =
-    leg.type === 'call' && leg.call.reply !== null ? fateOf(asked, leg.call.reply, to) : null;
-  return fate?.event.type === 'network/delivered' ? fate : null;
+  const delivery =
+    leg.type === 'call' && leg.call.reply !== null ? deliveryOf(query, leg.call.reply, to) : null;
+  return delivery?.event.type === 'network/delivered' ? delivery : null;
 }
 
 /** Labels a request for a timestamp by its purpose, which is inferred from what the client did with the timestamp. */
-function named(asked: Asked, op: number, span: TraceSpan, { end }: Leg): TraceSpan {
+function labelTimestamp(query: Query, op: number, span: TraceSpan, { end }: PathLeg): TraceSpan {
   if (span.kind !== 'timestamp') return span;
   if (recordsIn(end, 'client/txn-begun').length > 0)
     return { ...span, label: t('Get a start timestamp') };
@@ -183,7 +196,7 @@ function named(asked: Asked, op: number, span: TraceSpan, { end }: Leg): TraceSp
   // Once a stale read has chosen its timestamp, it asks PD for another for only two reasons: to validate the chosen
   // one, or to check a lock that it has run into.
   const hasHad = (type: 'client/stale-ts-chosen' | 'client/lock-met'): boolean =>
-    last(asked, type, span.from, having({ op })) !== null;
+    last(query, type, span.from, having({ op })) !== null;
   if (hasHad('client/stale-ts-chosen') && !hasHad('client/lock-met'))
     return { ...span, label: t('Check the timestamp with PD') };
   const isCommit = recordsIn(end, 'client/txn-committing').length > 0;
@@ -195,10 +208,10 @@ function named(asked: Asked, op: number, span: TraceSpan, { end }: Leg): TraceSp
  * expanded, the row shows the steps of the call on the critical path, followed by the other calls.
  */
 function withSiblings(
-  asked: Asked,
-  course: Course,
-  { call, span }: { readonly call: Call; readonly span: TraceSpan },
-  others: Set<Call>,
+  query: Query,
+  lifetime: OpLifetime,
+  { call, span }: { readonly call: RpcCall; readonly span: TraceSpan },
+  others: Set<RpcCall>,
 ): TraceSpan {
   const { message } = call.sent.event;
   const siblings = [...others].filter(
@@ -217,21 +230,21 @@ function withSiblings(
       siblings.map(({ sent }) => sent.event.message),
     ),
     where: series([...new Set(stores)].map(nodeName)),
-    children: [...span.children, ...siblings.map((each) => otherSpan(asked, course, each))],
+    children: [...span.children, ...siblings.map((each) => otherSpan(query, lifetime, each))],
   };
 }
 
-function otherSpan(asked: Asked, { ended, death }: Course, call: Call): TraceSpan {
-  const { world } = asked;
+function otherSpan(query: Query, { ended, death }: OpLifetime, call: RpcCall): TraceSpan {
+  const { world } = query;
   const { sent, reply } = call;
   const limit = Math.min(
     death?.at ?? world.at,
     sent.at + microsOf(world.settings['client.rpc-timeout']),
   );
-  const fate = fateOf(asked, reply ?? sent, limit);
-  const isOver = fate !== null && (reply !== null || fate.event.type === 'network/lost');
+  const delivery = deliveryOf(query, reply ?? sent, limit);
+  const isOver = delivery !== null && (reply !== null || delivery.event.type === 'network/lost');
   const isOpen = !isOver && limit === world.at;
-  const span = aside(callSpan(asked, call, { to: isOver ? fate.at : limit, isOpen }));
+  const span = offPath(callSpan(query, call, { to: isOver ? delivery.at : limit, isOpen }));
   if (ended === null || sent.at < ended.at) return span;
   const label = isOpen
     ? t('{call}: in the background, still waiting', { call: span.label })

@@ -2,12 +2,12 @@
 
 import { costLabel } from './span-words.ts';
 import { timeOf } from './spans.ts';
-import type { Cost, Trace, TracePart, TraceSpan } from './trace.ts';
+import type { SpanCost, Trace, TracePart, TraceSpan } from './trace.ts';
 
-export type Leaf = TraceSpan & { readonly cost: Cost };
+export type LeafSpan = TraceSpan & { readonly cost: SpanCost };
 
 /** Returns the leaf spans of the critical path, oldest first. They cover its time without gaps. */
-export const leavesOf = ({ spans }: Pick<Trace, 'spans'>): Leaf[] =>
+export const leavesOf = ({ spans }: Pick<Trace, 'spans'>): LeafSpan[] =>
   spans.flatMap((span) => {
     if (!span.isDeciding) return [];
     const { cost, children } = span;

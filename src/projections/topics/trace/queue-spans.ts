@@ -4,55 +4,55 @@ import { t } from '../../../language/translate.ts';
 import { BACKLOG_MAX } from '../../../tikv/cpu/processor.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { nodeName } from '../../state/format.ts';
-import { during, having, last, next, type Asked, type RecordOf } from '../journal/search.ts';
-import type { Turn } from '../journal/turns.ts';
+import { during, having, last, next, type Query, type RecordOf } from '../journal/search.ts';
+import type { QueueTurn } from '../journal/queue-turns.ts';
 import { pausedSpan } from './hops.ts';
-import { spanOf, waitSpan, within } from './spans.ts';
+import { newSpan, waitSpan, within } from './spans.ts';
 import type { TraceSpan } from './trace.ts';
 
-export type Queued = RecordOf<'cpu/queued'>;
+export type QueuedRecord = RecordOf<'cpu/queued'>;
 
 /** Returns the record with which the request left the queue, or null if it is still waiting or died with its store. */
-export function turnAfter(asked: Asked, queued: Queued): Turn | null {
+export function turnAfter(query: Query, queued: QueuedRecord): QueueTurn | null {
   const { client, request } = queued.event;
   const isOurs = having({ client, request }, queued.id.node);
-  return next(asked, 'cpu/served', queued, isOurs) ?? next(asked, 'cpu/dropped', queued, isOurs);
+  return next(query, 'cpu/served', queued, isOurs) ?? next(query, 'cpu/dropped', queued, isOurs);
 }
 
 /** Returns the record at which the request reached the front of its queue, or null if it never did. */
-export function frontOf(asked: Asked, queued: Queued): Queued | Turn | null {
+export function frontOf(query: Query, queued: QueuedRecord): QueuedRecord | QueueTurn | null {
   if (queued.event.length === 1) return queued;
-  const before = last(asked, 'cpu/queued', queued, having({}, queued.id.node));
-  return before && turnAfter(asked, before);
+  const before = last(query, 'cpu/queued', queued, having({}, queued.id.node));
+  return before && turnAfter(query, before);
 }
 
 /**
  * Returns when the CPU started on the request. Before the request finishes, this is known only if there was no
  * replication backlog.
  */
-export function startOf(asked: Asked, queued: Queued): Micros | null {
-  const turn = turnAfter(asked, queued);
-  const front = frontOf(asked, queued);
+export function serviceStartOf(query: Query, queued: QueuedRecord): Micros | null {
+  const turn = turnAfter(query, queued);
+  const front = frontOf(query, queued);
   if (turn?.event.type === 'cpu/dropped') return turn.at;
-  const copied = front && last(asked, 'cpu/copied', front, having({}, queued.id.node));
+  const copied = front && last(query, 'cpu/copied', front, having({}, queued.id.node));
   if (front !== null && (copied === null || copied.at + BACKLOG_MAX <= front.at)) return front.at;
   return turn && Math.max((front ?? queued).at, turn.at - turn.event.cost);
 }
 
 /** Returns the spans of a request that stays in the queue until `to`. It remains queued while its store is paused. */
-export function queueSpans(asked: Asked, queued: Queued, to: Micros): TraceSpan[] {
+export function queueSpans(query: Query, queued: QueuedRecord, to: Micros): TraceSpan[] {
   const store = queued.id.node;
   const name = nodeName(store);
   const { region, length } = queued.event;
   const about = { nodes: [store], facts: { region, queued: queued.n } };
-  const start = startOf(asked, queued) ?? to;
+  const start = serviceStartOf(query, queued) ?? to;
   const where =
     length === 1
       ? ''
       : t('{count, plural, one {# request} other {# requests}} ahead', { count: length - 1 });
   const work = [
     { ...waitSpan(queued, start, { wait: 'busy', name, ...about }), where },
-    spanOf({ n: queued.n, at: start }, to, {
+    newSpan({ n: queued.n, at: start }, to, {
       kind: 'cpu',
       cost: 'cpu',
       label: t('{store} serves it', { store: name }),
@@ -63,11 +63,11 @@ export function queueSpans(asked: Asked, queued: Queued, to: Micros): TraceSpan[
   const isHere = having({ node: store });
   const spans: TraceSpan[] = [];
   let from = queued.at;
-  for (const pause of during(asked, 'node/paused', { from, to }, isHere)) {
+  for (const pause of during(query, 'node/paused', { from, to }, isHere)) {
     if (pause.n < queued.n) continue;
     spans.push(...within(work, { from, to: pause.at }));
-    from = Math.min(to, next(asked, 'node/resumed', pause, isHere)?.at ?? to);
-    spans.push(pausedSpan(asked, store, pause, from));
+    from = Math.min(to, next(query, 'node/resumed', pause, isHere)?.at ?? to);
+    spans.push(pausedSpan(query, store, pause, from));
   }
   return [...spans, ...within(work, { from, to })];
 }

@@ -2,11 +2,11 @@
 
 import { storeNode } from '../../../tikv/ids.ts';
 import { hiddenReason, type HiddenReason } from '../clients/region-error-words.ts';
-import { having, last, type Asked, type RecordOf } from '../journal/search.ts';
+import { having, last, type Query, type RecordOf } from '../journal/search.ts';
 import { readJournalSentence } from '../journal/journal-sentences.ts';
-import { regionAt, stateAt, stateBehind, type PastState } from '../raft/past-state.ts';
+import { regionAt, stateAt, stateAtRecord, type PastState } from '../raft/past-state.ts';
 import { isLeading, hasOlderEpoch } from '../cluster/replica-state.ts';
-import type { Sent } from '../journal/calls.ts';
+import type { SendRecord } from '../journal/calls.ts';
 
 type Refused = RecordOf<'raftstore/request-refused'>;
 
@@ -20,9 +20,13 @@ export interface RefusalFacts {
   readonly hidden: HiddenReason | 'lagging' | 'crowded' | 'expired' | 'latched' | null;
 }
 
-export function refusalFacts(asked: Asked, refused: Refused, request: Sent | null): RefusalFacts {
+export function refusalFacts(
+  query: Query,
+  refused: Refused,
+  request: SendRecord | null,
+): RefusalFacts {
   const { error } = refused.event;
-  const was = stateBehind(asked, refused);
+  const was = stateAtRecord(query, refused);
   const busy = error.type === 'ServerIsBusy' ? readJournalSentence(error.reason)?.kind : null;
   if (busy === 'queue-full') return { was, hidden: 'crowded' };
   if (busy === 'deadline-exceeded') return { was, hidden: 'expired' };
@@ -30,7 +34,7 @@ export function refusalFacts(asked: Asked, refused: Refused, request: Sent | nul
   const message = request?.event.message;
   const isLagging =
     was.state === 'absent'
-      ? isExpected(asked, refused)
+      ? isExpected(query, refused)
       : message &&
         'context' in message &&
         hasOlderEpoch(error, message.context.regionEpoch.version);
@@ -41,20 +45,20 @@ export function refusalFacts(asked: Asked, refused: Refused, request: Sent | nul
  * Whether the leader already listed the refusing store as a member of the Region. A new member has no replica until it
  * applies the split or receives the leader's first message.
  */
-function isExpected(asked: Asked, refused: Refused): boolean {
+function isExpected(query: Query, refused: Refused): boolean {
   const { region } = refused.event;
-  const won = last(asked, 'raft/became-leader', refused, having({ region }));
+  const won = last(query, 'raft/became-leader', refused, having({ region }));
   const gone = last(
-    asked,
+    query,
     'raftstore/peer-destroyed',
     refused,
     having({ region }, refused.id.node),
   );
   if (won === null) return false;
   const leader = { store: won.id.node, region };
-  const { peers = [] } = regionAt(asked, leader, refused) ?? {};
+  const { peers = [] } = regionAt(query, leader, refused) ?? {};
   return (
-    isLeading(stateAt(asked, leader, refused).state) &&
+    isLeading(stateAt(query, leader, refused).state) &&
     peers.some(
       ({ id, storeId }) => storeNode(storeId) === refused.id.node && id !== gone?.event.peer,
     )

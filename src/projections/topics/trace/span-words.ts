@@ -1,11 +1,11 @@
 // Labels for the spans of a trace, and for the categories that its total time is broken down into.
 
 import { t } from '../../../language/translate.ts';
-import type { Message } from '../../../tikv/node/message.ts';
+import type { NodeMessage } from '../../../tikv/node/message.ts';
 import { keysOrCount } from '../clients/request-words.ts';
-import type { Call } from '../journal/calls.ts';
+import type { RpcCall } from '../journal/calls.ts';
 import { keysIn } from '../network/message-kind.ts';
-import type { Cost, SpanKind, Wait } from './trace.ts';
+import type { SpanCost, SpanKind, WaitReason } from './trace.ts';
 
 type Action = readonly [kind: SpanKind, label: (keys: string) => string];
 
@@ -50,12 +50,12 @@ const ACTIONS: Readonly<Partial<Record<string, Action>>> = {
 };
 
 /** Returns the type of the request inside a message, such as `tso` or `raw-get`. */
-export function requestType(message: Message): string {
+export function requestType(message: NodeMessage): string {
   if (message.type === 'pd-request') return message.call.type;
   return 'context' in message ? message.request.type : message.type;
 }
 
-function actionOf(message: Message): Action {
+function actionOf(message: NodeMessage): Action {
   const isOnePhase =
     message.type === 'txn-request' && 'tryOnePc' in message.request && message.request.tryOnePc;
   if (isOnePhase) return ['commit', (keys) => t('Commit {keys} in one phase', { keys })];
@@ -66,13 +66,13 @@ function actionOf(message: Message): Action {
   return ACTIONS[type] ?? ['read', () => type];
 }
 
-export const callKind = (message: Message): SpanKind => actionOf(message)[0];
+export const callKind = (message: NodeMessage): SpanKind => actionOf(message)[0];
 
 /**
  * Returns the label of a request's span, such as “Read ann”. The label also covers the keys of `others`, which are
  * requests of the same kind that were sent along with `message`.
  */
-export const callLabel = (message: Message, others: readonly Message[] = []): string =>
+export const callLabel = (message: NodeMessage, others: readonly NodeMessage[] = []): string =>
   actionOf(message)[1](keysOrCount([message, ...others].flatMap(keysIn).toSorted()));
 
 const FAILURES: Readonly<Partial<Record<string, () => string>>> = {
@@ -99,7 +99,7 @@ const FAILURES: Readonly<Partial<Record<string, () => string>>> = {
   UndeterminedResult: () => t('outcome unknown'),
 };
 
-export function failureLabel({ sent, reply }: Call, error: string): string {
+export function failureLabel({ sent, reply }: RpcCall, error: string): string {
   const failure = hasSplit(sent, reply)
     ? t('refused, the Region has split')
     : (FAILURES[error]?.() ?? t('refused with {error}', { error }));
@@ -110,7 +110,10 @@ export function failureLabel({ sent, reply }: Call, error: string): string {
  * Whether the call was refused because its Region had split. In that case, `EpochNotMatch` lists the Region and its
  * sibling with the same version, which is newer than the version in the request.
  */
-function hasSplit({ event: { message: request } }: Call['sent'], reply: Call['reply']): boolean {
+function hasSplit(
+  { event: { message: request } }: RpcCall['sent'],
+  reply: RpcCall['reply'],
+): boolean {
   const answer = reply?.event.message;
   if (!('context' in request) || answer === undefined || !('result' in answer)) return false;
   const { result } = answer;
@@ -125,7 +128,7 @@ function hasSplit({ event: { message: request } }: Call['sent'], reply: Call['re
 }
 
 /** Returns the label of a span during which `node` waits. */
-export function waitLabel(wait: Wait, node: string): string {
+export function waitLabel(wait: WaitReason, node: string): string {
   switch (wait) {
     case 'paused':
       return t('{node} is paused', { node });
@@ -148,7 +151,7 @@ export function waitLabel(wait: Wait, node: string): string {
   }
 }
 
-const AWAITED: Readonly<Record<Wait, () => string>> = {
+const AWAITED: Readonly<Record<WaitReason, () => string>> = {
   paused: () => t('a paused node'),
   queue: () => t('an earlier request'),
   idle: () => t('the next request'),
@@ -177,9 +180,9 @@ const AWAITED: Readonly<Record<Wait, () => string>> = {
 };
 
 /** Names what is being waited for, as a noun phrase such as `a leader`. */
-export const awaitedWords = (wait: Wait): string => AWAITED[wait]();
+export const awaitedWords = (wait: WaitReason): string => AWAITED[wait]();
 
-const COSTS: Readonly<Partial<Record<Cost, () => string>>> = {
+const COSTS: Readonly<Partial<Record<SpanCost, () => string>>> = {
   network: () => t('network'),
   disk: () => t('disks'),
   cpu: () => t('processors'),
@@ -193,5 +196,5 @@ const COSTS: Readonly<Partial<Record<Cost, () => string>>> = {
   unknown: () => t('not on record'),
 };
 
-export const costLabel = (cost: Cost): string =>
-  COSTS[cost]?.() ?? t('waiting for {awaited}', { awaited: awaitedWords(cost as Wait) });
+export const costLabel = (cost: SpanCost): string =>
+  COSTS[cost]?.() ?? t('waiting for {awaited}', { awaited: awaitedWords(cost as WaitReason) });

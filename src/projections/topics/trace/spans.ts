@@ -2,20 +2,20 @@
 
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
-import type { Span } from '../journal/search.ts';
+import type { Interval } from '../journal/search.ts';
 import { waitLabel } from './span-words.ts';
-import type { SpanFacts, TraceSpan, Wait } from './trace.ts';
+import type { SpanFacts, TraceSpan, WaitReason } from './trace.ts';
 
-export const lengthOf = ({ from, to }: Span): Micros => to - from;
+export const lengthOf = ({ from, to }: Interval): Micros => to - from;
 
-export const timeOf = (spans: readonly Span[]): Micros =>
+export const timeOf = (spans: readonly Interval[]): Micros =>
   spans.reduce((sum, span) => sum + lengthOf(span), 0);
 
 /** A record, or any other moment with a position in the journal. */
-export type Moment = Pick<JournalRecord, 'at' | 'n'>;
+export type Timepoint = Pick<JournalRecord, 'at' | 'n'>;
 
-export const spanOf = (
-  { at, n }: Moment,
+export const newSpan = (
+  { at, n }: Timepoint,
   to: Micros,
   fields: Pick<TraceSpan, 'kind' | 'label'> & Partial<TraceSpan>,
 ): TraceSpan => ({
@@ -32,17 +32,17 @@ export const spanOf = (
   ...fields,
 });
 
-export interface Waiting {
-  readonly wait: Wait;
+export interface WaitDetails {
+  readonly wait: WaitReason;
   /** The first node is the one that waits, and `name` is what the label calls it. */
   readonly nodes: readonly NodeId[];
   readonly name: string;
   readonly facts?: SpanFacts;
 }
 
-export const waitSpan = (since: Moment, to: Micros, waiting: Waiting): TraceSpan => {
+export const waitSpan = (since: Timepoint, to: Micros, waiting: WaitDetails): TraceSpan => {
   const { wait, nodes, name, facts = {} } = waiting;
-  return spanOf(since, to, {
+  return newSpan(since, to, {
     kind: 'wait',
     label: waitLabel(wait, name),
     cost: wait,
@@ -59,11 +59,15 @@ export function groupOf(
   const deciding = children.filter(({ isDeciding }) => isDeciding);
   const { from = 0, n = 0 } = deciding[0] ?? {};
   const { to = from, isOpen = false } = deciding.at(-1) ?? {};
-  return spanOf({ at: from, n }, to, { isOpen, children, ...fields });
+  return newSpan({ at: from, n }, to, { isOpen, children, ...fields });
 }
 
 /** Clips spans to an interval. With `isOpen`, those that reach its end are marked as still open. */
-export const within = (spans: readonly TraceSpan[], bounds: Span, isOpen = false): TraceSpan[] =>
+export const within = (
+  spans: readonly TraceSpan[],
+  bounds: Interval,
+  isOpen = false,
+): TraceSpan[] =>
   spans.flatMap((span) => {
     const from = Math.max(span.from, bounds.from);
     const to = Math.min(span.to, bounds.to);
@@ -73,8 +77,8 @@ export const within = (spans: readonly TraceSpan[], bounds: Span, isOpen = false
   });
 
 /** Returns a copy of the span that is marked as off the critical path. */
-export const aside = (span: TraceSpan): TraceSpan => ({
+export const offPath = (span: TraceSpan): TraceSpan => ({
   ...span,
   isDeciding: false,
-  children: span.children.map(aside),
+  children: span.children.map(offPath),
 });

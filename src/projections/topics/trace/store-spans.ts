@@ -6,98 +6,105 @@ import { t } from '../../../language/translate.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { sameId } from '../../../sim/record-id.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { Message } from '../../../tikv/node/message.ts';
+import type { NodeMessage } from '../../../tikv/node/message.ts';
 import { isRawWrite } from '../../../tikv/raftstore/message.ts';
-import { during, isOf, type Asked, type RecordOf, type Span, having } from '../journal/search.ts';
+import {
+  during,
+  isOf,
+  type Query,
+  type RecordOf,
+  type Interval,
+  having,
+} from '../journal/search.ts';
 import { nodeName, nodeNames, shown } from '../../state/format.ts';
 import { txnName } from '../transactions/txn-words.ts';
-import { callId, type Sent } from '../journal/calls.ts';
-import { hopsTo, type Work } from './hops.ts';
-import { inputOf, recordsIn, type Input } from '../journal/inputs.ts';
-import { ownCause } from '../journal/turns.ts';
-import { writesAhead } from './latch-line.ts';
+import { callId, type SendRecord } from '../journal/calls.ts';
+import { hopsTo, type TracedWork } from './hops.ts';
+import { inputOf, recordsIn, type InputRecords } from '../journal/inputs.ts';
+import { ownCause } from '../journal/queue-turns.ts';
+import { writesAhead } from './latch-queue.ts';
 import { queueSpans, turnAfter } from './queue-spans.ts';
-import { groupOf, waitSpan, type Moment } from './spans.ts';
-import type { TraceSpan, Wait } from './trace.ts';
+import { groupOf, waitSpan, type Timepoint } from './spans.ts';
+import type { TraceSpan, WaitReason } from './trace.ts';
 import { stateAt } from '../raft/past-state.ts';
 import { isLeading } from '../cluster/replica-state.ts';
 
 /** The time that a call spends at a store. */
-export interface Visit {
-  readonly sent: Sent;
+export interface CallAtStore {
+  readonly sent: SendRecord;
   readonly store: NodeId;
   readonly region: RegionId;
-  readonly begun: Moment;
+  readonly begun: Timepoint;
   /** The store's reply to the call, or null if it had not replied by the time `to`. */
-  readonly reply: Sent | null;
+  readonly reply: SendRecord | null;
   readonly to: Micros;
 }
 
-interface Stage extends Span {
-  readonly begun: Moment;
+interface Stage extends Interval {
+  readonly begun: Timepoint;
   /** The journal records of the node step that ended the stage, or null if the stage had not ended by the time `to`. */
-  readonly end: Input | null;
+  readonly end: InputRecords | null;
 }
 
-export function storeSpans(asked: Asked, visit: Visit): TraceSpan[] {
-  const { sent, store, begun, to } = visit;
+export function storeSpans(query: Query, call: CallAtStore): TraceSpan[] {
+  const { sent, store, begun, to } = call;
   const isOurs = having({ client: sent.event.from, request: callId(sent) }, store);
-  const [queued] = during(asked, 'cpu/queued', { from: begun.at, to: begun.at }, isOurs);
-  if (queued === undefined) return workSpans(asked, visit);
-  const turn = turnAfter(asked, queued);
-  if (turn === null || turn.at > to) return queueSpans(asked, queued, to);
-  return [...queueSpans(asked, queued, turn.at), ...workSpans(asked, { ...visit, begun: turn })];
+  const [queued] = during(query, 'cpu/queued', { from: begun.at, to: begun.at }, isOurs);
+  if (queued === undefined) return workSpans(query, call);
+  const turn = turnAfter(query, queued);
+  if (turn === null || turn.at > to) return queueSpans(query, queued, to);
+  return [...queueSpans(query, queued, turn.at), ...workSpans(query, { ...call, begun: turn })];
 }
 
-function workSpans(asked: Asked, visit: Visit): TraceSpan[] {
-  const { sent, store, begun, reply, to } = visit;
+function workSpans(query: Query, call: CallAtStore): TraceSpan[] {
+  const { sent, store, begun, reply, to } = call;
   const isOurs = ({ id, event }: RecordOf<'raftstore/proposed' | 'raftstore/read-served'>) =>
     id.node === store && event.client === sent.event.from && event.request === callId(sent);
   const span = { from: begun.at, to };
   const marks: JournalRecord[] = [
-    ...during(asked, 'raftstore/read-served', span, isOurs),
-    ...during(asked, 'raftstore/proposed', span, isOurs),
+    ...during(query, 'raftstore/read-served', span, isOurs),
+    ...during(query, 'raftstore/proposed', span, isOurs),
   ].toSorted((a, b) => a.n - b.n);
   return [null, ...marks].flatMap((mark, i) => {
     const next = marks[i] ?? reply;
-    const stage = stageOf(asked, mark ?? begun, next, to);
+    const stage = stageOf(query, mark ?? begun, next, to);
     if (stage.from >= stage.to) return [];
     if (mark?.event.type === 'raftstore/proposed')
-      return replicating(asked, visit, stage, mark.event.index);
-    const lock = mark && lockWaitIn(inputOf(asked, mark), sent);
-    return lock ? locked(asked, visit, stage, lock) : reading(asked, visit, stage);
+      return replicationSpans(query, call, stage, mark.event.index);
+    const lock = mark && lockWaitIn(inputOf(query, mark), sent);
+    return lock ? lockWaitSpans(query, call, stage, lock) : readSpans(query, call, stage);
   });
 }
 
-const stageOf = (asked: Asked, begun: Moment, end: JournalRecord | null, to: Micros): Stage => ({
+const stageOf = (query: Query, begun: Timepoint, end: JournalRecord | null, to: Micros): Stage => ({
   begun,
   from: begun.at,
   to: end?.at ?? to,
-  end: end && inputOf(asked, end),
+  end: end && inputOf(query, end),
 });
 
 /** Splits a stage in two at a record. */
-const divided = (asked: Asked, stage: Stage, record: JournalRecord): [Stage, Stage] => [
-  stageOf(asked, stage.begun, record, stage.to),
+const splitStage = (query: Query, stage: Stage, record: JournalRecord): [Stage, Stage] => [
+  stageOf(query, stage.begun, record, stage.to),
   { ...stage, begun: record, from: record.at },
 ];
 
-const hopsOf = (asked: Asked, { end, from }: Stage, work: Work): TraceSpan[] =>
-  end === null ? [] : hopsTo(asked, end, from, work);
+const hopsOf = (query: Query, { end, from }: Stage, work: TracedWork): TraceSpan[] =>
+  end === null ? [] : hopsTo(query, end, from, work);
 
 /** Shortens a stage so that it ends where the first of `hops`, its messages and disk writes, begins. */
-const before = (hops: readonly Span[], stage: Stage): Stage => ({
+const before = (hops: readonly Interval[], stage: Stage): Stage => ({
   ...stage,
   to: hops[0]?.from ?? stage.to,
 });
 
-function waiting(asked: Asked, visit: Visit, stage: Stage, wait: Wait): TraceSpan[] {
-  const { store, region } = visit;
+function waitSpans(query: Query, call: CallAtStore, stage: Stage, wait: WaitReason): TraceSpan[] {
+  const { store, region } = call;
   const { to } = stage;
   const about = { nodes: [store], name: nodeName(store), facts: { region } };
   const turns =
     wait === 'majority' || wait === 'snapshot'
-      ? turnsOf(asked, visit, stage, wait)
+      ? turnsOf(query, call, stage, wait)
       : [{ since: stage.begun, wait }];
   return turns
     .map((turn, i) =>
@@ -118,20 +125,20 @@ const PAUSE = ['node/paused', 'node/resumed'] as const;
  * is no longer the leader, the time counts as `paused` or `deposed` instead.
  */
 function turnsOf(
-  asked: Asked,
-  visit: Visit,
+  query: Query,
+  call: CallAtStore,
   stage: Stage,
-  wait: Wait,
-): { since: Moment; wait: Wait }[] {
+  wait: WaitReason,
+): { since: Timepoint; wait: WaitReason }[] {
   const changes = [
-    ...LEADERSHIP_CHANGES.flatMap((type) => during(asked, type, stage, isOf(visit))),
-    ...PAUSE.flatMap((type) => during(asked, type, stage, having({ node: visit.store }))),
+    ...LEADERSHIP_CHANGES.flatMap((type) => during(query, type, stage, isOf(call))),
+    ...PAUSE.flatMap((type) => during(query, type, stage, having({ node: call.store }))),
   ]
     .filter(({ n }) => n > stage.begun.n)
     .toSorted((a, b) => a.n - b.n);
-  const waitAfter = ({ at, event }: JournalRecord): Wait => {
+  const waitAfter = ({ at, event }: JournalRecord): WaitReason => {
     if (event.type === 'node/paused') return 'paused';
-    return isLeading(stateAt(asked, visit, at).state) ? wait : 'deposed';
+    return isLeading(stateAt(query, call, at).state) ? wait : 'deposed';
   };
   return [
     { since: stage.begun, wait },
@@ -139,18 +146,23 @@ function turnsOf(
   ].filter((turn, i, all) => turn.wait !== all[i - 1]?.wait);
 }
 
-const raftIn = (message: Message, region: RegionId) =>
+const raftIn = (message: NodeMessage, region: RegionId) =>
   message.type === 'raft' && message.regionId === region && message.extra === undefined
     ? message.message
     : null;
 
-function replicating(asked: Asked, visit: Visit, whole: Stage, index: number): TraceSpan[] {
-  const { store, region } = visit;
-  const committed = during(asked, 'raft/committed', whole, isOf(visit)).find(
+function replicationSpans(
+  query: Query,
+  call: CallAtStore,
+  whole: Stage,
+  index: number,
+): TraceSpan[] {
+  const { store, region } = call;
+  const committed = during(query, 'raft/committed', whole, isOf(call)).find(
     ({ event }) => event.index >= index,
   );
-  const [stage, rest] = committed === undefined ? [whole] : divided(asked, whole, committed);
-  const labelOf = (message: Message, receiver: string): string | null => {
+  const [stage, rest] = committed === undefined ? [whole] : splitStage(query, whole, committed);
+  const labelOf = (message: NodeMessage, receiver: string): string | null => {
     const raft = raftIn(message, region);
     if (raft?.msgType === 'MsgAppend' && (raft.entries.at(-1)?.index ?? 0) >= index)
       return t('Entry {index} travels', { index });
@@ -159,20 +171,20 @@ function replicating(asked: Asked, visit: Visit, whole: Stage, index: number): T
       ? t('{store} hears back: a majority', { store: receiver })
       : null;
   };
-  const hops = hopsOf(asked, stage, { kind: 'replicate', facts: { region, index }, labelOf });
+  const hops = hopsOf(query, stage, { kind: 'replicate', facts: { region, index }, labelOf });
   const awaited = hops.at(-1)?.nodes[0] ?? store;
   const isFilled =
-    during(asked, 'raftstore/snapshot-installed', stage, isOf({ store: awaited, region })).length >
+    during(query, 'raftstore/snapshot-installed', stage, isOf({ store: awaited, region })).length >
     0;
   return [
-    ...waiting(
-      asked,
-      visit,
+    ...waitSpans(
+      query,
+      call,
       before(hops, stage),
       isFilled && awaited !== store ? 'snapshot' : 'majority',
     ),
     ...hops,
-    ...(rest === undefined ? [] : waiting(asked, visit, rest, 'apply')),
+    ...(rest === undefined ? [] : waitSpans(query, call, rest, 'apply')),
   ].map((span) => ({ ...span, facts: { ...span.facts, region, index } }));
 }
 
@@ -187,25 +199,25 @@ const CONFIRMING: Readonly<Record<string, () => string>> = {
  * Returns the spans that precede a read. The store takes the keys' latches, gets a read index, and applies its log up
  * to that index.
  */
-function reading(asked: Asked, visit: Visit, whole: Stage): TraceSpan[] {
-  const { store, region } = visit;
-  const labelOf = (message: Message): string | null =>
+function readSpans(query: Query, call: CallAtStore, whole: Stage): TraceSpan[] {
+  const { store, region } = call;
+  const labelOf = (message: NodeMessage): string | null =>
     CONFIRMING[raftIn(message, region)?.msgType ?? '']?.() ?? null;
   const work = { kind: 'confirm', facts: { region }, labelOf } as const;
   const [served] = recordsIn(whole.end, 'raftstore/read-served');
   const confirmed =
-    served === undefined || hopsOf(asked, whole, work).length > 0
+    served === undefined || hopsOf(query, whole, work).length > 0
       ? undefined
       : during(
-          asked,
+          query,
           'raft/read-index-confirmed',
           whole,
           ({ event }) => event.region === region,
         ).find(({ event }) => event.index === served.event.readIndex);
-  const [stage, rest] = confirmed === undefined ? [whole] : divided(asked, whole, confirmed);
-  const hops = hopsOf(asked, stage, work);
+  const [stage, rest] = confirmed === undefined ? [whole] : splitStage(query, whole, confirmed);
+  const hops = hopsOf(query, stage, work);
   const others = [...new Set(hops.flatMap(({ nodes }) => nodes))].filter((node) => node !== store);
-  const was = stateAt(asked, visit, hops[0]?.from ?? stage.from);
+  const was = stateAt(query, call, hops[0]?.from ?? stage.from);
   const fields = !isLeading(was.state)
     ? { label: t('{store} asks its leader how far to apply', { store: nodeName(store) }) }
     : {
@@ -214,31 +226,31 @@ function reading(asked: Asked, visit: Visit, whole: Stage): TraceSpan[] {
       };
   const where = t('with {stores}', { stores: nodeNames(others) });
   return [
-    ...waiting(asked, visit, before(hops, stage), heldBy(asked, visit, stage)),
+    ...waitSpans(query, call, before(hops, stage), heldBy(query, call, stage)),
     ...(hops.length === 0
       ? []
       : [groupOf(hops, { kind: 'confirm', where, nodes: [store], facts: { was }, ...fields })]),
-    ...(rest === undefined ? [] : waiting(asked, visit, rest, 'apply')),
+    ...(rest === undefined ? [] : waitSpans(query, call, rest, 'apply')),
   ];
 }
 
 /** Infers what a call waited for before the store read or proposed it, from the records at the start of the stage. */
-function heldBy(asked: Asked, visit: Visit, stage: Stage): Wait {
-  const { sent, store, begun } = visit;
+function heldBy(query: Query, call: CallAtStore, stage: Stage): WaitReason {
+  const { sent, store, begun } = call;
   const instant = { from: stage.from, to: stage.from };
   const isForCall = (record: JournalRecord): boolean => {
-    const cause = ownCause(record, (n) => asked.records.numbered(n));
+    const cause = ownCause(record, (n) => query.records.numbered(n));
     return (
       record.id.node === store &&
       (stage.begun !== begun || (cause !== null && sameId(cause, sent.id)))
     );
   };
   const has = (type: 'txn/latch-awaited' | 'raft/read-index-requested'): boolean =>
-    during(asked, type, instant, isForCall).length > 0;
+    during(query, type, instant, isForCall).length > 0;
   if (has('txn/latch-awaited')) return 'latch';
   if (has('raft/read-index-requested')) return 'majority';
   // A new leader reads only once it has committed an entry of its own term.
-  if (during(asked, 'raft/read-index-dropped', instant, isForCall).length > 0) return 'apply';
+  if (during(query, 'raft/read-index-dropped', instant, isForCall).length > 0) return 'apply';
   // A raw write leaves no record when it waits for a latch. But if the store delayed the write and then carried it out,
   // a latch is the only possible cause.
   const { message } = sent.event;
@@ -247,34 +259,34 @@ function heldBy(asked: Asked, visit: Visit, stage: Stage): Wait {
     ...recordsIn(stage.end, 'raftstore/proposed'),
     ...recordsIn(stage.end, 'raftstore/read-served'),
   ].some(({ event }) => event.request === callId(sent));
-  return isWrite && (isCarriedOut || writesAhead(asked, sent, stage.from).length > 0)
+  return isWrite && (isCarriedOut || writesAhead(query, sent, stage.from).length > 0)
     ? 'latch'
     : 'store';
 }
 
-function lockWaitIn(input: Input, { event: { message } }: Sent) {
+function lockWaitIn(input: InputRecords, { event: { message } }: SendRecord) {
   if (message.type !== 'txn-request' || message.request.type !== 'acquire-pessimistic-lock')
     return null;
   const { startTs } = message.request;
   return recordsIn(input, 'txn/lock-wait-started').find(({ event }) => event.startTs === startTs);
 }
 
-function locked(
-  asked: Asked,
-  visit: Visit,
+function lockWaitSpans(
+  query: Query,
+  call: CallAtStore,
   whole: Stage,
   started: RecordOf<'txn/lock-wait-started'>,
 ): TraceSpan[] {
   const { key, lockTs, token } = started.event;
-  const ended = during(asked, 'txn/lock-wait-ended', whole, isOf(visit)).find(
+  const ended = during(query, 'txn/lock-wait-ended', whole, isOf(call)).find(
     ({ event }) => event.token === token,
   );
-  const [stage, rest] = ended === undefined ? [whole] : divided(asked, whole, ended);
-  const facts = { region: visit.region, lock: { key, startTs: Number(lockTs) }, record: started.n };
+  const [stage, rest] = ended === undefined ? [whole] : splitStage(query, whole, ended);
+  const facts = { region: call.region, lock: { key, startTs: Number(lockTs) }, record: started.n };
   const label = t('Wait for the lock on {key}', { key: shown(key) });
-  const where = t('held by {txn}', { txn: txnName(asked.world, lockTs) });
+  const where = t('held by {txn}', { txn: txnName(query.world, lockTs) });
   return [
-    ...waiting(asked, visit, stage, 'lock').map((span) => ({ ...span, label, where, facts })),
-    ...(rest === undefined || rest.from === rest.to ? [] : reading(asked, visit, rest)),
+    ...waitSpans(query, call, stage, 'lock').map((span) => ({ ...span, label, where, facts })),
+    ...(rest === undefined || rest.from === rest.to ? [] : readSpans(query, call, rest)),
   ];
 }

@@ -2,7 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import type { Span } from '../journal/search.ts';
+import type { Interval } from '../journal/search.ts';
 import { commas, series } from '../../state/format.ts';
 import { partsOf } from './parts.ts';
 import type { Trace, TracePart, TraceSpan } from './trace.ts';
@@ -10,7 +10,7 @@ import type { Trace, TracePart, TraceSpan } from './trace.ts';
 const wholeMs = (time: Micros): number => Math.round(time / 1000);
 
 /** Formats a span's duration, such as `177 ms`. Both ends are rounded relative to the trace's start so displayed times add up. */
-export function spanTime({ from, to }: Span, start: Micros): string {
+export function spanTime({ from, to }: Interval, start: Micros): string {
   const ms = wholeMs(to - start) - wholeMs(from - start);
   return `${commas(ms)}\u00a0ms`;
 }

@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { callsIn, leavesOf, partsOf } from './parts.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { plainSpaces, whyOf } from '../../../testing/harness/drivers/why-of.ts';
-import type { Lab } from '../../../lab/lab.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
 
 const DONE = 'wait until {ops().every(o => o.ended)} within 60s';
 
 /** S1 leads, and operations 1 to 4 have opened two accounts. */
-async function after(script: string): Promise<Lab> {
+async function after(script: string): Promise<ClusterLab> {
   const settings = { 'schedule.leader-schedule-limit': 0 };
   const lab = await labOf(7, { settings });
   await runAll(lab, ['wait 300ms', 'set-timer s1 1s s2 2s s3 2s', 'wait 2s']);
@@ -17,7 +17,7 @@ async function after(script: string): Promise<Lab> {
 }
 
 /** Every trace that a test looks at must also cover its time without a gap. */
-async function traceOf(lab: Lab, subject: string) {
+async function traceOf(lab: ClusterLab, subject: string) {
   const answer = await lab.run(`trace ${subject}`);
   if (!answer.ok || answer.kind !== 'text' || answer.look?.type !== 'trace')
     throw new Error(JSON.stringify(answer));
@@ -34,9 +34,9 @@ async function traceOf(lab: Lab, subject: string) {
   return { ...trace, times, text: plainSpaces(text), rows: trace.spans.map(({ label }) => label) };
 }
 
-const whyText = async (lab: Lab, subject: string) =>
+const whyText = async (lab: ClusterLab, subject: string) =>
   plainSpaces((await whyOf(lab, `why ${subject}`)).text);
-const timesOf = (lab: Lab, type: string) => lab.journal.ofType(type).map(({ at }) => at);
+const timesOf = (lab: ClusterLab, type: string) => lab.journal.ofType(type).map(({ at }) => at);
 
 test('a transfer opens down to Raft and disks, and a kill that it did not wait for is no reason', async () => {
   const lab = await after(

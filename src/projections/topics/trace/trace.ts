@@ -3,12 +3,12 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { GivenCommand } from '../../state/acts.ts';
+import type { IssuedCommand } from '../../state/acts.ts';
 import type { PastState } from '../raft/past-state.ts';
 import type { RefusalFacts } from './refusal-facts.ts';
 
 /** The reason why the client, or a store on its behalf, waited instead of making progress. */
-export type Wait =
+export type WaitReason =
   /** The client was paused, or `node` was. */
   | 'paused'
   /** The client was still busy with an earlier request, `op`. */
@@ -55,7 +55,7 @@ export type Wait =
   | 'unknown';
 
 /** The category that a span's time is attributed to. */
-export type Cost = 'network' | 'disk' | 'cpu' | Wait;
+export type SpanCost = 'network' | 'disk' | 'cpu' | WaitReason;
 
 /** The kind of a span, which determines its color. */
 export type SpanKind =
@@ -96,7 +96,7 @@ export interface TraceSpan {
   /** Whether the span is on the critical path. Such spans cover their parent without gaps or overlaps. */
   readonly isDeciding: boolean;
   /** The cost category of the whole span. If null, its children on the critical path are counted instead. */
-  readonly cost: Cost | null;
+  readonly cost: SpanCost | null;
   /** The number of the journal record with which the span begins. */
   readonly n: number;
   /** For a message, its sender and then its receiver. */
@@ -126,7 +126,7 @@ export interface SpanFacts {
 
 /** A fault that was injected during the trace. It did not necessarily cost any time. */
 export interface TraceMark {
-  readonly given: GivenCommand;
+  readonly given: IssuedCommand;
   readonly at: Micros;
   readonly n: number;
 }
@@ -150,7 +150,7 @@ export interface Trace {
 
 /** The total time in one cost category. */
 export interface TracePart {
-  readonly cost: Cost;
+  readonly cost: SpanCost;
   /** The label, such as `network` or `waiting for a leader`. */
   readonly label: string;
   readonly time: Micros;

@@ -4,20 +4,20 @@
 import { equalPlain } from '../../../base/plain.ts';
 import { t } from '../../../language/translate.ts';
 import { isPdNode, type Micros, type RegionId } from '../../../tikv/ids.ts';
-import { instantAt, last, type Asked, type Span } from '../journal/search.ts';
+import { instantAt, last, type Query, type Interval } from '../journal/search.ts';
 import { shown } from '../../state/format.ts';
 import { txnName } from '../transactions/txn-words.ts';
-import { tenureOf } from './lock-tenure.ts';
+import { blockingPeriodOf } from './lock-period.ts';
 import { leavesOf } from './parts.ts';
 import { costLabel } from './span-words.ts';
 import { groupOf, lengthOf, timeOf, within } from './spans.ts';
-import type { Cost, SpanFacts, TraceSpan, Wait } from './trace.ts';
+import type { SpanCost, SpanFacts, TraceSpan, WaitReason } from './trace.ts';
 import { stateAt } from '../raft/past-state.ts';
 import { isLeading } from '../cluster/replica-state.ts';
-import { needsNoLeader, type Sent } from '../journal/calls.ts';
+import { needsNoLeader, type SendRecord } from '../journal/calls.ts';
 
 /** A span on an operation's critical path, with the details that are needed to assign it to a longer wait. */
-export interface Row {
+export interface PathRow {
   readonly span: TraceSpan;
   /** The lock that the client found in the call's answer. */
   readonly met?: SpanFacts | undefined;
@@ -29,16 +29,21 @@ export interface Row {
   readonly coming?: string | null;
 }
 
-const PLAIN: readonly (Cost | null)[] = ['network', 'disk', 'cpu', 'backoff'];
+const BASE_COSTS: readonly (SpanCost | null)[] = ['network', 'disk', 'cpu', 'backoff'];
 
 /**
  * Returns a copy of the span in which network, disk, CPU and backoff time is reclassified as `cost`. So is time in the
  * category `also`, if given. Time that is already attributed to any other wait is unchanged.
  */
-function counted(span: TraceSpan, cost: Wait, facts?: SpanFacts, also?: Cost): TraceSpan {
+function attributeTo(
+  span: TraceSpan,
+  cost: WaitReason,
+  facts?: SpanFacts,
+  also?: SpanCost,
+): TraceSpan {
   if (span.cost === null)
-    return { ...span, children: span.children.map((each) => counted(each, cost, facts, also)) };
-  return PLAIN.includes(span.cost) || span.cost === also
+    return { ...span, children: span.children.map((each) => attributeTo(each, cost, facts, also)) };
+  return BASE_COSTS.includes(span.cost) || span.cost === also
     ? { ...span, cost, facts: facts ?? span.facts }
     : span;
 }
@@ -56,22 +61,22 @@ function runsOf<Item>(items: readonly Item[], keyOf: (item: Item) => string | nu
   return runs;
 }
 
-export function withWaits(asked: Asked, rows: readonly Row[]): TraceSpan[] {
+export function withWaits(query: Query, rows: readonly PathRow[]): TraceSpan[] {
   const attempts: TraceSpan[] = [];
-  let current: Row[] = [];
-  for (const row of withRetries(asked, rows)) {
+  let current: PathRow[] = [];
+  for (const row of withRetries(query, rows)) {
     current.push(row);
     if (row.backoff !== 'restart') continue;
     const { facts } = row.span;
     const label = t('Attempt {number}, discarded', { number: attempts.length + 1 });
-    const children = withLocks(asked, current).map((each) => counted(each, 'conflict'));
+    const children = withLocks(query, current).map((each) => attributeTo(each, 'conflict'));
     attempts.push(groupOf(children, { kind: 'attempt', label, where: facts.error ?? '', facts }));
     current = [];
   }
-  return [...attempts, ...withLocks(asked, current)];
+  return [...attempts, ...withLocks(query, current)];
 }
 
-const BY_ERROR: Readonly<Partial<Record<string, Wait>>> = {
+const BY_ERROR: Readonly<Partial<Record<string, WaitReason>>> = {
   DiskFull: 'full',
   RecoveryInProgress: 'recovery',
   ProposalInMergingMode: 'merge',
@@ -88,7 +93,7 @@ const BY_ERROR: Readonly<Partial<Record<string, Wait>>> = {
   'pd-refused': 'pd',
 };
 
-const DETOURS: readonly Wait[] = ['answer', 'transfer', 'room'];
+const DETOURS: readonly WaitReason[] = ['answer', 'transfer', 'room'];
 const UNANSWERED: readonly string[] = ['timed-out', 'unreachable'];
 const LEADERLESS: readonly string[] = [
   ...UNANSWERED,
@@ -102,23 +107,23 @@ const LEADERLESS: readonly string[] = [
  * Whether the row is a failed call or the backoff after one. `DataIsNotReady` does not count: the client was right to
  * try its stale read on that replica first, so the call is not part of any wait that follows.
  */
-const isRetry = ({ span, backoff }: Row): boolean =>
+const isRetry = ({ span, backoff }: PathRow): boolean =>
   (span.kind === 'failed' && span.facts.error !== 'DataIsNotReady') || backoff === 'error';
 
 /**
  * Whether an open call is bound to fail, although its client does not know yet. Either no answer is coming, or the
  * answer on its way has the same error as the previous row.
  */
-const isDoomed = ({ span, coming = null }: Row, before: Row): boolean =>
+const isDoomed = ({ span, coming = null }: PathRow, before: PathRow): boolean =>
   span.isOpen && (span.children.at(-1)?.cost === 'answer' || coming === before.span.facts.error);
 
-function withRetries(asked: Asked, rows: readonly Row[]): Row[] {
-  const keys = new Map<Row, string | null>();
+function withRetries(query: Query, rows: readonly PathRow[]): PathRow[] {
+  const keys = new Map<PathRow, string | null>();
   for (const [i, row] of rows.entries()) {
     const before = rows[i - 1];
     const isAfter = before !== undefined && keys.get(before) !== null;
-    const goesOn = isAfter && (row.span.kind === 'lookup' || isDoomed(row, before));
-    keys.set(row, isRetry(row) || goesOn ? 'retry' : null);
+    const continues = isAfter && (row.span.kind === 'lookup' || isDoomed(row, before));
+    keys.set(row, isRetry(row) || continues ? 'retry' : null);
   }
   return runsOf(rows, (row) => keys.get(row) ?? null).flatMap((run) => {
     // A redirect that the client follows at once costs only a round trip, so it does not count as a wait.
@@ -126,13 +131,13 @@ function withRetries(asked: Asked, rows: readonly Row[]): Row[] {
       ({ span, backoff }) => backoff === 'error' || UNANSWERED.includes(span.facts.error ?? ''),
     );
     if (!hasWaited) return run;
-    let reason: { wait: Wait; facts: SpanFacts } | null = null;
-    const waits: Wait[] = [];
+    let reason: { wait: WaitReason; facts: SpanFacts } | null = null;
+    const waits: WaitReason[] = [];
     const children = run.map(({ span, coming }) => {
-      if (span.kind === 'failed') reason = reasonFor(asked, span, reason);
+      if (span.kind === 'failed') reason = reasonFor(query, span, reason);
       // Another error is on its way. Check the reason again, because the Region may have lost its leader by now.
       else if (coming && reason?.wait === 'route')
-        reason = reasonFor(asked, { ...span, facts: { ...span.facts, error: coming } }, reason);
+        reason = reasonFor(query, { ...span, facts: { ...span.facts, error: coming } }, reason);
       // No reason is known if the client was paused after its call failed, which leaves that call in an earlier group.
       if (reason === null) return span;
       // If a Region lookup had to wait for PD, keep that attribution instead of blaming the earlier failed call.
@@ -145,7 +150,7 @@ function withRetries(asked: Asked, rows: readonly Row[]): Row[] {
       );
       return span.kind === 'failed' && (span.facts.error === 'timed-out' || isHeld)
         ? span
-        : counted(span, wait, facts, 'answer');
+        : attributeTo(span, wait, facts, 'answer');
     });
     const [only] = children;
     const isAsking = run[0]?.isAsking === true;
@@ -160,27 +165,27 @@ function withRetries(asked: Asked, rows: readonly Row[]): Row[] {
 
 /** Decides which wait a failed call and the backoff after it are attributed to. */
 function reasonFor(
-  asked: Asked,
+  query: Query,
   call: TraceSpan,
-  previous: { wait: Wait; facts: SpanFacts } | null,
-): { wait: Wait; facts: SpanFacts } {
+  previous: { wait: WaitReason; facts: SpanFacts } | null,
+): { wait: WaitReason; facts: SpanFacts } {
   const { nodes } = call;
   // If the call timed out in a store's queue, that queue is also the reason for the retries.
   const queued = call.facts.error === 'timed-out' ? queueOutlasted(call) : undefined;
   const facts = queued === undefined ? call.facts : { ...call.facts, queued };
   const { was } = facts;
-  const sent = asked.records.numbered(call.n) as Sent | null;
+  const sent = query.records.numbered(call.n) as SendRecord | null;
   // This is the Region whose leader the call depended on.
   const region = sent !== null && needsNoLeader(sent) ? undefined : facts.region;
   const error = facts.hidden ?? facts.error ?? '';
   // The child spans of a call that timed out already explain its duration. Only the backoff after it needs a reason.
   const span = error === 'timed-out' ? instantAt(call.to) : call;
-  if (region !== undefined && LEADERLESS.includes(error) && lacksLeader(asked, region, span))
+  if (region !== undefined && LEADERLESS.includes(error) && lacksLeader(query, region, span))
     return { wait: 'leader', facts };
   const isOnTheWay =
     error === 'unreachable' &&
     region !== undefined &&
-    !nodes.includes(lastWinner(asked, region, call.from)?.id.node ?? '');
+    !nodes.includes(lastWinner(query, region, call.from)?.id.node ?? '');
   // After a failure, the client tries the other stores in turn to find the leader. If one of them is unreachable but is
   // not the leader, the original failure remains the reason for the wait.
   if (previous !== null && DETOURS.includes(previous.wait) && isOnTheWay) return previous;
@@ -201,20 +206,20 @@ function queueOutlasted(call: TraceSpan): number | undefined {
   return 2 * timeOf(stay) > lengthOf(call) - timeOf(locked) ? stay[0]?.facts.queued : undefined;
 }
 
-const lastWinner = (asked: Asked, region: RegionId, at: Micros) =>
-  last(asked, 'raft/became-leader', at, ({ event }) => event.region === region);
+const lastWinner = (query: Query, region: RegionId, at: Micros) =>
+  last(query, 'raft/became-leader', at, ({ event }) => event.region === region);
 
 /** Whether the Region had no leader at the end of the span, or elected one during it. */
-function lacksLeader(asked: Asked, region: RegionId, { from, to }: Span): boolean {
-  const won = lastWinner(asked, region, to);
-  if (won === null) return !isLedAt(asked, region, to);
-  return won.at >= from || !isLeading(stateAt(asked, { store: won.id.node, region }, to).state);
+function lacksLeader(query: Query, region: RegionId, { from, to }: Interval): boolean {
+  const won = lastWinner(query, region, to);
+  if (won === null) return !isLedAt(query, region, to);
+  return won.at >= from || !isLeading(stateAt(query, { store: won.id.node, region }, to).state);
 }
 
 /** Whether a leader had committed an entry by `at`. This reveals a leader whose election record is no longer kept. */
-const isLedAt = (asked: Asked, region: RegionId, at: Micros): boolean =>
+const isLedAt = (query: Query, region: RegionId, at: Micros): boolean =>
   last(
-    asked,
+    query,
     'raft/committed',
     at,
     ({ event }) => event.region === region && event.by === 'quorum',
@@ -229,39 +234,39 @@ const isSameLock = (a: SpanFacts, b: SpanFacts): boolean => equalPlain(a.lock, b
  * Returns `earlier` if both arguments describe the same lock, so that the trace refers to the first encounter with it.
  * The same transaction's lock on another key counts as a different lock, because it may have been written later.
  */
-const firstSign = (earlier: SpanFacts | null, sign: SpanFacts): SpanFacts =>
-  earlier !== null && isSameLock(earlier, sign) ? earlier : sign;
+const firstEncounter = (earlier: SpanFacts | null, encounter: SpanFacts): SpanFacts =>
+  earlier !== null && isSameLock(earlier, encounter) ? earlier : encounter;
 
 /**
  * Groups the rows in which an operation waits for a lock. The wait lasts from the first encounter with the lock to the
  * last, and includes the status checks and retries in between.
  */
-function withLocks(asked: Asked, rows: readonly Row[]): TraceSpan[] {
+function withLocks(query: Query, rows: readonly PathRow[]): TraceSpan[] {
   let held: SpanFacts | null = null;
   const marked = rows.map((row): Marked => {
     const { span, met = null, isAsking } = row;
     const place = lockIn(span);
-    const sign = span.children[place]?.facts ?? met;
+    const encounter = span.children[place]?.facts ?? met;
     const before = held;
-    if (sign === null) {
+    if (encounter === null) {
       held = isAsking ? before : null;
       // A group of retries has already been attributed to another wait.
       return held === null || span.kind === 'retries'
         ? { row, lock: held }
-        : { row: { ...row, span: counted(span, 'lock', held, 'latch') }, lock: held };
+        : { row: { ...row, span: attributeTo(span, 'lock', held, 'latch') }, lock: held };
     }
-    const lock = firstSign(before, sign);
-    held = met && firstSign(lock, met);
+    const lock = firstEncounter(before, encounter);
+    held = met && firstEncounter(lock, met);
     const children = span.children.map((child, i) => {
       if (i === place) return { ...child, facts: lock };
-      if (place >= 0 && i > place) return held === null ? child : counted(child, 'lock', held);
+      if (place >= 0 && i > place) return held === null ? child : attributeTo(child, 'lock', held);
       // The lock's owner holds the key's latch while it commits, so waiting for the latch counts as waiting for the
       // lock.
-      return before === null ? child : counted(child, 'lock', before, 'latch');
+      return before === null ? child : attributeTo(child, 'lock', before, 'latch');
     });
     return { row: { ...row, span: { ...span, children } }, lock };
   });
-  const all = withBusyStores(asked, rows, marked);
+  const all = withBusyStores(query, rows, marked);
   return runsOf(all, ({ lock }) => (lock?.lock ? `${lock.lock.startTs}` : null)).flatMap((run) => {
     const spans = run.map(({ row }) => row.span);
     const lock = run[0]?.lock?.lock;
@@ -269,7 +274,7 @@ function withLocks(asked: Asked, rows: readonly Row[]): TraceSpan[] {
     return groupOf(spans, {
       kind: 'retries',
       label: t('Retries: {key} is locked', { key: shown(lock.key) }),
-      where: t('held by {txn}', { txn: txnName(asked.world, lock.startTs) }),
+      where: t('held by {txn}', { txn: txnName(query.world, lock.startTs) }),
       facts: { lock },
     });
   });
@@ -277,12 +282,12 @@ function withLocks(asked: Asked, rows: readonly Row[]): TraceSpan[] {
 
 /** A row, and the lock that the operation was waiting for in it. */
 interface Marked {
-  readonly row: Row;
+  readonly row: PathRow;
   readonly lock: SpanFacts | null;
 }
 
 /** Whether the time went to a busy store: in its queue, waiting for room there, or retrying after a timeout there. */
-const isCrowded = ({ cost, facts }: TraceSpan): boolean =>
+const isBusyWait = ({ cost, facts }: TraceSpan): boolean =>
   cost === 'busy' || cost === 'room' || (cost === 'answer' && facts.queued !== undefined);
 
 /**
@@ -290,27 +295,30 @@ const isCrowded = ({ cost, facts }: TraceSpan): boolean =>
  * store would only have made the request wait for the lock sooner. Any later time remains attributed to the store.
  */
 function withBusyStores(
-  { world }: Asked,
-  plain: readonly Row[],
+  { world }: Query,
+  original: readonly PathRow[],
   marked: readonly Marked[],
 ): readonly Marked[] {
-  if (!leavesOf({ spans: plain.map(({ span }) => span) }).some(isCrowded)) return marked;
+  if (!leavesOf({ spans: original.map(({ span }) => span) }).some(isBusyWait)) return marked;
   // A reader usually goes past a lock after one status check. Only a backoff shows that it could not.
-  const isStopped = plain.some(({ backoff }) => backoff === 'lock');
-  const signs = plain.flatMap(({ span, met }) => {
+  const isStopped = original.some(({ backoff }) => backoff === 'lock');
+  const encounters = original.flatMap(({ span, met }) => {
     if (span.kind === 'read' && !isStopped) return [];
     // The store's own wait for the lock may lie in a group of retries, if its call timed out.
     const facts = leavesOf({ spans: [span] }).find(({ cost }) => cost === 'lock')?.facts ?? met;
-    const tenure = facts?.lock && tenureOf(world, facts.lock, span.to);
-    return facts && tenure ? { facts, tenure, metFrom: span.from } : [];
+    const period = facts?.lock && blockingPeriodOf(world, facts.lock, span.to);
+    return facts && period ? { facts, tenure: period, metFrom: span.from } : [];
   });
-  return signs
-    .filter((sign, i) => signs.findIndex(({ facts }) => isSameLock(facts, sign.facts)) === i)
+  return encounters
+    .filter(
+      (encounter, i) =>
+        encounters.findIndex(({ facts }) => isSameLock(facts, encounter.facts)) === i,
+    )
     .reduce(
-      (rows, { facts, tenure, metFrom }) =>
+      (rows, { facts, tenure: period, metFrom }) =>
         rows.map(({ row, lock }) => {
-          const [span = row.span] = lockedDuring(row.span, tenure, facts);
-          const isWaiting = metFrom <= span.from && span.from < tenure.to;
+          const [span = row.span] = lockedDuring(row.span, period, facts);
+          const isWaiting = metFrom <= span.from && span.from < period.to;
           return { row: { ...row, span }, lock: lock ?? (isWaiting ? facts : null) };
         }),
       marked,
@@ -318,16 +326,16 @@ function withBusyStores(
 }
 
 /** Attributes the span's base costs and busy waits during `period` to the lock. Time in a queue is split at the period's ends. */
-function lockedDuring(span: TraceSpan, tenure: Span, facts: SpanFacts): TraceSpan[] {
-  if (!span.isDeciding || span.to <= tenure.from || span.from >= tenure.to) return [span];
-  const children = span.children.flatMap((each) => lockedDuring(each, tenure, facts));
+function lockedDuring(span: TraceSpan, period: Interval, facts: SpanFacts): TraceSpan[] {
+  if (!span.isDeciding || span.to <= period.from || span.from >= period.to) return [span];
+  const children = span.children.flatMap((each) => lockedDuring(each, period, facts));
   if (span.cost === null) return [{ ...span, children }];
-  if (!isCrowded(span) && !PLAIN.includes(span.cost) && span.cost !== 'latch') return [span];
+  if (!isBusyWait(span) && !BASE_COSTS.includes(span.cost) && span.cost !== 'latch') return [span];
   const locked: TraceSpan = { ...span, cost: 'lock', facts };
   if (span.cost !== 'busy') return [locked];
   return [
-    ...within([span], { from: span.from, to: tenure.from }),
-    ...within([locked], tenure),
-    ...within([span], { from: tenure.to, to: span.to }),
+    ...within([span], { from: span.from, to: period.from }),
+    ...within([locked], period),
+    ...within([span], { from: period.to, to: span.to }),
   ].map((part) => ({ ...part, isOpen: span.isOpen && part.to === span.to }));
 }

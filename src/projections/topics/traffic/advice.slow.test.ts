@@ -8,10 +8,10 @@ import { busyCluster, underTraffic } from '../../../testing/harness/drivers/busy
 import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { sampled } from '../../../testing/harness/whole-matrix.ts';
 import { SECOND } from '../../../tikv/ids.ts';
-import { diagnosisAlone } from '../../explanations/narrator/bottlenecks.ts';
+import { narrateBottleneck } from '../../explanations/narrator/bottlenecks.ts';
 import { narrateTraffic } from '../../explanations/narrator/traffic.ts';
 import type { World } from '../../state/world.ts';
-import { leaderOf } from '../cluster/questions.ts';
+import { leaderOf } from '../cluster/selectors.ts';
 import { mapRegions } from '../cluster/region-map.ts';
 import { bottleneckOf } from './bottleneck.ts';
 
@@ -64,7 +64,7 @@ test.each([
   const lab = await busyCluster(1);
   await runAll(lab, setup);
   const before = await underTraffic(lab, options);
-  expect(diagnosisAlone(lab.world, bottleneckOf(lab.world))?.then).toContain(sentence);
+  expect(narrateBottleneck(lab.world, bottleneckOf(lab.world))?.then).toContain(sentence);
   await runAll(lab, dismissed(lab.world));
   const after = await underTraffic(lab, options);
   expect(after.done).toBeLessThan(1.05 * before.done);
@@ -82,7 +82,7 @@ test.each([
   const lab = await busyCluster(1);
   await runAll(lab, faults);
   await underTraffic(lab, options);
-  expect(diagnosisAlone(lab.world, bottleneckOf(lab.world))?.then).toMatch(words);
+  expect(narrateBottleneck(lab.world, bottleneckOf(lab.world))?.then).toMatch(words);
 });
 
 test.each([1, 2, 3])(

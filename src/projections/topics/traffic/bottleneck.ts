@@ -7,31 +7,31 @@ import { SECOND, type Micros } from '../../../tikv/ids.ts';
 import {
   FULL,
   type Bottleneck,
-  type Limit,
+  type RateLimit,
   type LoadVerdict,
-  type Reading,
+  type TrafficReading,
 } from '../../state/bottleneck.ts';
 import type { StableWorld } from '../../state/world.ts';
-import { storesOf, termSpans } from '../cluster/questions.ts';
+import { storesOf, termSpans } from '../cluster/selectors.ts';
 import { mapRegions } from '../cluster/region-map.ts';
 import { limitFromWaits } from './limit-from-waits.ts';
 import { measureTraffic } from './measure.ts';
 import { isWorking, silentStores, stalledRegions } from './outage.ts';
 import { waitShares } from './wait-shares.ts';
 
-const JUDGED = { least: 2, most: 5 };
+const WINDOW = { least: 2, most: 5 };
 /** The first responses after a change still belong to requests from before it. */
 const SETTLING: Micros = SECOND / 2;
 const DRAINS_WITHIN: Micros = 3 * SECOND;
 /** PD checks less often while it finds nothing to do, so stores may be uneven for this long before it moves anything. */
 const PD_ACTS_WITHIN: Micros = 6 * SECOND;
 /** The cluster keeps up if it completes this share of the requested operations. */
-const ENOUGH = 0.95;
+const KEEP_UP_SHARE = 0.95;
 
 /** Returns when the user last changed a load or the cluster. A single request changes neither. */
-export const lastChange = ({ deeds, clients }: StableWorld): Micros =>
+export const lastChange = ({ deeds: actions, clients }: StableWorld): Micros =>
   Math.max(
-    deeds.list.findLast(({ command }) => !['request', 'outside'].includes(command.type))?.at ?? 0,
+    actions.list.findLast(({ command }) => !['request', 'outside'].includes(command.type))?.at ?? 0,
     ...Object.values(clients).map(({ load }) => load?.since ?? 0),
   );
 
@@ -42,7 +42,7 @@ export const currentVerdict = (world: StableWorld): LoadVerdict | null =>
 export function bottleneckOf(world: StableWorld): Bottleneck {
   const since = Math.max(drainedAt(world), world.verdict?.outageAt ?? 0);
   const whole = readingSince(world, since);
-  const is = (limit: Limit, reading = whole): Bottleneck => ({ ...reading, limit });
+  const is = (limit: RateLimit, reading = whole): Bottleneck => ({ ...reading, limit });
   if (world.traffic.demand.rate === 0) return is({ type: 'stopped' });
   const regions = stalledRegions(world);
   const silent = silentStores(world);
@@ -52,7 +52,7 @@ export function bottleneckOf(world: StableWorld): Bottleneck {
     const waits = isMeasured ? waitShares(world, 1) : [];
     return is({ type: 'outage', regions, silent }, { ...whole, waits });
   }
-  if (whole.seconds < JUDGED.least) return is({ type: 'measuring' });
+  if (whole.seconds < WINDOW.least) return is({ type: 'measuring' });
 
   const moved = lastMove(world, whole);
   const elected = whole.regions.flatMap((id) => termSpans(world, id).at(-1)?.leaderFrom ?? []);
@@ -60,7 +60,7 @@ export function bottleneckOf(world: StableWorld): Bottleneck {
   if (keepsUp(whole) && moved < whole.at - SECOND) return is({ type: 'keeps-up' });
   // The seconds before a move or an election say nothing about the current leaders.
   const reading = readingSince(world, Math.max(since, moved, ...elected));
-  if (reading.seconds < JUDGED.least) return is({ type: isMoving ? 'moving' : 'measuring' });
+  if (reading.seconds < WINDOW.least) return is({ type: isMoving ? 'moving' : 'measuring' });
   if (keepsUp(reading)) return is({ type: 'keeps-up' }, reading);
   const limit = limitFromWaits(world, reading);
   // PD evens out the stores by itself, so they count as uneven only once it has had time to try.
@@ -73,12 +73,12 @@ export function bottleneckOf(world: StableWorld): Bottleneck {
   // A measurement is more likely to be inconclusive if it is short, or includes requests lost before a repair.
   const timeout = reading.timedOut > 0 ? microsOf(world.settings['client.rpc-timeout']) : 0;
   const hasOldLosses = reading.at - reading.seconds * SECOND < lastChange(world) + timeout;
-  const isEarly = limit.type === 'unexplained' && (reading.seconds < JUDGED.most || hasOldLosses);
+  const isEarly = limit.type === 'unexplained' && (reading.seconds < WINDOW.most || hasOldLosses);
   return is(isEarly ? { type: 'measuring' } : limit, reading);
 }
 
 /** When PD last moved a leader or a replica of a busy Region. A move that is still under way counts as now. */
-const lastMove = ({ pd }: StableWorld, { regions, at }: Reading): Micros =>
+const lastMove = ({ pd }: StableWorld, { regions, at }: TrafficReading): Micros =>
   Math.max(
     0,
     ...[...pd.ended, ...Object.values(pd.operators)]
@@ -100,13 +100,13 @@ function drainedAt(world: StableWorld): Micros {
 }
 
 /** At a low rate, one request that is still under way is more than the margin. */
-const keepsUp = ({ wanted, done, seconds }: Reading): boolean =>
-  done > 0 && (done >= wanted * ENOUGH || Math.round((wanted - done) * seconds) <= 1);
+const keepsUp = ({ wanted, done, seconds }: TrafficReading): boolean =>
+  done > 0 && (done >= wanted * KEEP_UP_SHARE || Math.round((wanted - done) * seconds) <= 1);
 
-function readingSince(world: StableWorld, since: Micros): Reading {
+function readingSince(world: StableWorld, since: Micros): TrafficReading {
   const at = world.traffic.current.second * SECOND;
   const passed = Math.floor((at - since - SETTLING) / SECOND);
-  const measure = measureTraffic(world, Math.max(0, Math.min(JUDGED.most, passed)));
+  const measure = measureTraffic(world, Math.max(0, Math.min(WINDOW.most, passed)));
   const { seconds, wanted, done, failed, skipped, timedOut, median } = measure;
   const measured = Object.values(measure.stores);
   const busy = mapRegions(world).filter(({ id }) =>

@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { withSaves } from '../../../testing/harness/drivers/replays.ts';
-import { leaderOf } from '../cluster/questions.ts';
+import { leaderOf } from '../cluster/selectors.ts';
 import { measureTraffic } from './measure.ts';
 import {
   busyCluster,

@@ -4,7 +4,7 @@ import { trafficOptions } from '../../../tikv/client/traffic.ts';
 import type { Load } from '../../../tikv/client/load.ts';
 import type { StableWorld } from '../../state/world.ts';
 
-export interface Spread {
+export interface RegionSpread {
   /** How many Regions share the load equally. */
   readonly regions: number;
   readonly stores: number;
@@ -13,7 +13,11 @@ export interface Spread {
 }
 
 /** Returns the request rate, per second, at which the busiest store's CPU would be saturated. */
-export function capacityOf({ settings, pd }: StableWorld, load: Load, spread: Spread): number {
+export function capacityOf(
+  { settings, pd }: StableWorld,
+  load: Load,
+  spread: RegionSpread,
+): number {
   const { regions, stores, leaders } = spread;
   const { reads, path } = trafficOptions(load);
   const replicas = Math.min(stores, pd.maxReplicas ?? stores);

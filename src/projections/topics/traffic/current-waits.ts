@@ -5,39 +5,39 @@ import { equalPlain } from '../../../base/plain.ts';
 import { QUEUE_IS_FULL } from '../../../tikv/cpu/processor.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { DEADLINE_EXCEEDED, EXPIRED_AT_LATCH } from '../../../tikv/raftstore/deadline.ts';
-import type { Operation, Try } from '../../state/clients.ts';
+import type { Operation, CallAttempt } from '../../state/clients.ts';
 import type { Replica } from '../../state/raft.ts';
 import type { LoadCost, LoadWait } from '../../state/traffic.ts';
 import { defaultTiming, linkKey, type StableWorld } from '../../state/world.ts';
 import { pdNode } from '../cluster/pd-group.ts';
-import { leaderOf } from '../cluster/questions.ts';
+import { leaderOf } from '../cluster/selectors.ts';
 import { canTalk } from '../cluster/reach.ts';
 import { mapped, reaches } from '../cluster/region-map.ts';
 
-const wholly = (cost: LoadCost, ...nodes: NodeId[]): LoadWait[] => [{ cost, nodes, weight: 1 }];
+const only = (cost: LoadCost, ...nodes: NodeId[]): LoadWait[] => [{ cost, nodes, weight: 1 }];
 
 /** The weights add up to 1. An operation has several waits if it needs just one of several replicas, for example. */
 export function currentWaits(world: StableWorld, operation: Operation, now: Micros): LoadWait[] {
   const { client, to: store, region, progress, waiting } = operation;
-  if (world.nodes[client]?.status === 'paused') return wholly('paused', client);
+  if (world.nodes[client]?.status === 'paused') return only('paused', client);
   if (waiting !== null && now < waiting.until) return backoffWaits(world, operation);
   if (waiting !== null || store === null || region === null || progress === undefined)
-    return wholly('pd', pdNode(world), client);
+    return only('pd', pdNode(world), client);
   if (progress.stage === 'answer') {
-    if (progress.arrivesAt === null) return wholly('answer', store, client);
+    if (progress.arrivesAt === null) return only('answer', store, client);
     const tried = operation.tries?.at(-1);
     if (tried?.failure?.type === 'ServerIsBusy') return refusalWaits(tried);
     // An operation outlives an answer only if it was a refusal, after which the client looks the Region up again.
     return now < progress.arrivesAt
-      ? wholly('network', store, client)
-      : wholly('pd', pdNode(world), client);
+      ? only('network', store, client)
+      : only('pd', pdNode(world), client);
   }
   if (progress.stage === 'request') {
-    if (progress.startsAt === null) return wholly('answer', client, store);
-    if (now < progress.startsAt) return wholly('network', client, store);
+    if (progress.startsAt === null) return only('answer', client, store);
+    if (now < progress.startsAt) return only('network', client, store);
   }
   const status = world.nodes[store]?.status;
-  if (status !== 'up') return wholly(status === 'paused' ? 'paused' : 'answer', store);
+  if (status !== 'up') return only(status === 'paused' ? 'paused' : 'answer', store);
   if (progress.stage === 'queued') {
     // One request of the queue is being served.
     const served = 1 / (world.traffic.queues[store]?.length ?? 1);
@@ -47,32 +47,32 @@ export function currentWaits(world: StableWorld, operation: Operation, now: Micr
     ];
   }
   const replica = world.replicas[store]?.[region];
-  if (replica === undefined) return wholly('store', store);
+  if (replica === undefined) return only('store', store);
   if (progress.stage === 'proposed') return commitWaits(world, replica, progress.index);
   // Only a latch keeps a store from proposing a write at once.
-  if (operation.request.type !== 'get') return wholly('latch', store);
+  if (operation.request.type !== 'get') return only('latch', store);
   return readWaits(world, replica, operation, now - (progress.startsAt ?? now));
 }
 
 /** `ServerIsBusy` has several causes, and its time is attributed to the one that the store reported. */
-function refusalWaits({ store, failure }: Try): LoadWait[] {
-  if (equalPlain(failure, EXPIRED_AT_LATCH)) return wholly('latch', store);
+function refusalWaits({ store, failure }: CallAttempt): LoadWait[] {
+  if (equalPlain(failure, EXPIRED_AT_LATCH)) return only('latch', store);
   const isCrowded = equalPlain(failure, QUEUE_IS_FULL) || equalPlain(failure, DEADLINE_EXCEEDED);
-  return wholly(isCrowded ? 'room' : 'store', store);
+  return only(isCrowded ? 'room' : 'store', store);
 }
 
 /** A backoff between two attempts is attributed to whatever made the earlier one fail. */
 function backoffWaits(world: StableWorld, operation: Operation): LoadWait[] {
   const { client, to, region, waiting, tries = [] } = operation;
   const store = to ?? client;
-  if (waiting?.kind === 'pdRPC') return wholly('pd', pdNode(world), client);
-  if (waiting?.kind === 'tikvDiskFull') return wholly('full', store);
+  if (waiting?.kind === 'pdRPC') return only('pd', pdNode(world), client);
+  if (waiting?.kind === 'tikvDiskFull') return only('full', store);
   if (waiting?.kind === 'serverBusy') {
     const refused = tries.findLast(({ failure }) => failure?.type === 'ServerIsBusy');
-    return refused === undefined ? wholly('store', store) : refusalWaits(refused);
+    return refused === undefined ? only('store', store) : refusalWaits(refused);
   }
-  if (leaderOf(world, region ?? 0) === null) return wholly('leader');
-  return waiting?.kind === 'tikvRPC' ? wholly('answer', client, store) : wholly('route');
+  if (leaderOf(world, region ?? 0) === null) return only('leader');
+  return waiting?.kind === 'tikvRPC' ? only('answer', client, store) : only('route');
 }
 
 const votersOf = (world: StableWorld, region: RegionId): readonly NodeId[] => {
@@ -103,14 +103,14 @@ function stageOf(world: StableWorld, leader: Replica, voter: NodeId, index: numb
 function commitWaits(world: StableWorld, leader: Replica, index: number): LoadWait[] {
   const { store, region } = leader;
   if (leader.commit >= index) return applyWaits(leader);
-  if (leader.role !== 'leader') return wholly('leader');
+  if (leader.role !== 'leader') return only('leader');
   const voters = votersOf(world, region);
   const stages = voters.map((voter) => stageOf(world, leader, voter, index));
   const deciding = stages
     .toSorted((a, b) => VOTER_STAGES.indexOf(b) - VOTER_STAGES.indexOf(a))
     .at(voters.length >> 1);
   if (deciding === undefined || deciding === 'out' || deciding === 'done')
-    return wholly('majority', store);
+    return only('majority', store);
   const awaited = voters.filter((_, place) => stages[place] === deciding);
   const weight = 1 / awaited.length;
   return awaited.map((voter) => {
@@ -126,7 +126,7 @@ function commitWaits(world: StableWorld, leader: Replica, index: number): LoadWa
 
 /** A replica applies only entries that are on its own disk. */
 const applyWaits = ({ store, persistedIndex, commit }: Replica): LoadWait[] =>
-  wholly(persistedIndex < commit ? 'disk' : 'apply', store);
+  only(persistedIndex < commit ? 'disk' : 'apply', store);
 
 /**
  * A read waits until the leader has heard from a majority, and then until its store has applied the log that far. That
@@ -140,12 +140,12 @@ function readWaits(
 ): LoadWait[] {
   const { store, region } = replica;
   const leader = replica.role === 'leader' ? store : replica.leader;
-  if (leader === null) return wholly('leader');
+  if (leader === null) return only('leader');
   const readIndex = tries?.at(-1)?.readIndex;
   if (readIndex !== undefined && replica.applied < readIndex)
     return replica.persistedIndex < Math.min(readIndex, replica.log.lastIndex)
-      ? wholly('disk', store)
-      : wholly('network', leader, store);
+      ? only('disk', store)
+      : only('network', leader, store);
   const latency = (from: NodeId, to: NodeId): Micros =>
     (world.links[linkKey(from, to)] ?? defaultTiming(world)).latency;
   const roundTrip = (voter: NodeId): Micros => latency(leader, voter) + latency(voter, leader);
@@ -154,19 +154,19 @@ function readWaits(
     .filter((voter) => voter !== leader && reaches(world, leader, voter))
     .toSorted((a, b) => roundTrip(a) - roundTrip(b))[(voters.length >> 1) - 1];
   if ((witness === undefined && voters.length > 1) || !canTalk(world, store, leader))
-    return wholly('majority', leader);
+    return only('majority', leader);
   const stops = [store, leader, witness ?? leader, leader, store];
   const hops = stops.slice(1).flatMap((to, place): [NodeId, NodeId][] => {
     const from = stops[place] ?? to;
     return from === to ? [] : [[from, to]];
   });
   let remaining = elapsed;
-  for (const hop of hops) if ((remaining -= latency(...hop)) < 0) return wholly('network', ...hop);
+  for (const hop of hops) if ((remaining -= latency(...hop)) < 0) return only('network', ...hop);
   if (replica.applied < replica.commit || hops.length === 0) return applyWaits(replica);
   // A follower answers only once the entries that it got earlier are on its disk.
   const follower = world.replicas[witness ?? '']?.[region];
   if (follower !== undefined && follower.persistedIndex < follower.log.lastIndex)
-    return wholly('disk', follower.store);
+    return only('disk', follower.store);
   // The check is late, because of jitter or because one of its messages was lost.
   return hops.map((nodes) => ({ cost: 'network', nodes, weight: 1 / hops.length }));
 }

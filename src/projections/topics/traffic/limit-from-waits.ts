@@ -4,10 +4,10 @@
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
 import type { Load } from '../../../tikv/client/load.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { Limit, Reading, StoreShare, WaitShare } from '../../state/bottleneck.ts';
+import type { RateLimit, TrafficReading, StoreShare, WaitShare } from '../../state/bottleneck.ts';
 import type { ReplicaCounts } from '../../state/traffic.ts';
 import type { StableWorld } from '../../state/world.ts';
-import { leaderOf } from '../cluster/questions.ts';
+import { leaderOf } from '../cluster/selectors.ts';
 import { mapRegions } from '../cluster/region-map.ts';
 import { trafficLoad } from './loads.ts';
 import { measureTraffic } from './measure.ts';
@@ -25,12 +25,12 @@ export const NEARLY_FULL = 0.8;
 const MOSTLY = 0.8;
 const NEARLY_ALL = 0.9;
 
-export function limitFromWaits(world: StableWorld, reading: Reading): Limit {
+export function limitFromWaits(world: StableWorld, reading: TrafficReading): RateLimit {
   const { waits, full } = reading;
   const queued = waitsAt(waitsFor(waits, 'busy', 'cpu', 'room'), ...full);
   const latched = waitsFor(waits, 'latch');
   // With many keys, writes contend for a latch only because something else is slow.
-  if (keysOf(world) === 'one' && totalShare(latched) >= Math.max(QUEUED, totalShare(queued)))
+  if (keyPatternOf(world) === 'one' && totalShare(latched) >= Math.max(QUEUED, totalShare(queued)))
     return { type: 'latch', ...mainPlace(latched) };
   if (totalShare(queued) >= QUEUED) return processorLimit(world, reading, queued);
 
@@ -44,7 +44,7 @@ export function limitFromWaits(world: StableWorld, reading: Reading): Limit {
 }
 
 /** The traffic's options describe the requests only if no other load runs. */
-export function keysOf(world: StableWorld): Required<Load>['keys'] {
+export function keyPatternOf(world: StableWorld): Required<Load>['keys'] {
   const load = trafficLoad(world)?.load;
   return load?.rate === world.traffic.demand.rate ? trafficOptions(load).keys : 'all';
 }
@@ -55,7 +55,11 @@ function mainPlace(waits: readonly WaitShare[]): { store: NodeId; region: Region
   return { store, region: ranked(waitsAt(waits, store), ({ region }) => region)[0]?.key ?? 0 };
 }
 
-export function shareOf(world: StableWorld, { regions }: Reading, store: NodeId): StoreShare {
+export function shareOf(
+  world: StableWorld,
+  { regions }: TrafficReading,
+  store: NodeId,
+): StoreShare {
   const held = mapRegions(world).filter(
     ({ id, stores }) => regions.includes(id) && stores.includes(store),
   );
@@ -67,7 +71,11 @@ export function shareOf(world: StableWorld, { regions }: Reading, store: NodeId)
 const workOf = (counts?: ReplicaCounts): number =>
   (counts?.served ?? 0) + (counts?.copied ?? 0) / 2;
 
-function processorLimit(world: StableWorld, reading: Reading, queued: readonly WaitShare[]): Limit {
+function processorLimit(
+  world: StableWorld,
+  reading: TrafficReading,
+  queued: readonly WaitShare[],
+): RateLimit {
   const { regions, stores } = reading;
   const measured = measureTraffic(world, reading.seconds).stores;
   const total = (of: (store: NodeId) => number | undefined): number =>
@@ -76,7 +84,7 @@ function processorLimit(world: StableWorld, reading: Reading, queued: readonly W
   const served = total((each) => measured[each]?.served);
   const { store, region } = mainPlace(queued);
   const servedBy = (each: NodeId): number => measured[each]?.replicas[region]?.served ?? 0;
-  const keys = keysOf(world);
+  const keys = keyPatternOf(world);
   const isLeader = leaderOf(world, region)?.store === store;
 
   // Growing keys move on to a new Region with each split, so the counters may have them under two.

@@ -3,7 +3,7 @@
 
 import { quantile } from '../../../base/sorted.ts';
 import { SECOND, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
-import type { Counts, ReplicaCounts, StoreCounts } from '../../state/traffic.ts';
+import type { SecondCounts, ReplicaCounts, StoreCounts } from '../../state/traffic.ts';
 import type { StableWorld } from '../../state/world.ts';
 
 /** Every count is a rate per second. */
@@ -39,7 +39,7 @@ export interface StoreMeasure extends ReplicaCounts {
   readonly replicas: Readonly<Record<RegionId, ReplicaCounts>>;
 }
 
-const measured = new WeakMap<readonly Counts[], TrafficMeasure[]>();
+const measured = new WeakMap<readonly SecondCounts[], TrafficMeasure[]>();
 
 /** Measures the last `seconds` finished seconds, at most `RECENT_KEPT`. It returns the same object until the next one ends. */
 export function measureTraffic(
@@ -65,7 +65,7 @@ function merged<T, R>(
   );
 }
 
-function measure(counts: readonly Counts[]): TrafficMeasure {
+function measure(counts: readonly SecondCounts[]): TrafficMeasure {
   const seconds = Math.max(1, counts.length);
   const times = counts.flatMap((each) => each.times).toSorted((a, b) => a - b);
   return {

@@ -2,9 +2,9 @@
 // diagnosis names them too.
 
 import type { NodeId } from '../../../tikv/ids.ts';
-import type { Bottleneck, Limit, SlowParts } from '../../state/bottleneck.ts';
+import type { Bottleneck, RateLimit, SlowParts } from '../../state/bottleneck.ts';
 import type { StableWorld } from '../../state/world.ts';
-import { keysOf, NEARLY_FULL, QUEUED } from './limit-from-waits.ts';
+import { keyPatternOf, NEARLY_FULL, QUEUED } from './limit-from-waits.ts';
 import { measureTraffic } from './measure.ts';
 import { slowParts } from './slow-parts.ts';
 import { totalShare, waitsFor } from './wait-shares.ts';
@@ -23,7 +23,12 @@ export interface NextLimits {
 /** With this share of the time, more than one of a client's 32 open requests waits for the latch on average. */
 const LATCH_BUSY = 0.04;
 
-const NOT_PROCESSORS: readonly Limit['type'][] = ['latch', 'short-queue', 'slowed', 'round-trips'];
+const NOT_PROCESSORS: readonly RateLimit['type'][] = [
+  'latch',
+  'short-queue',
+  'slowed',
+  'round-trips',
+];
 
 export function nextLimits(world: StableWorld, bottleneck: Bottleneck): NextLimits {
   const { limit, waits, stores, seconds, timedOut, done } = bottleneck;
@@ -35,7 +40,9 @@ export function nextLimits(world: StableWorld, bottleneck: Bottleneck): NextLimi
       ? stores.filter((store) => (measured[store]?.busy ?? 0) >= NEARLY_FULL)
       : [],
     isLatchBusy:
-      !isLatch && keysOf(world) === 'one' && totalShare(waitsFor(waits, 'latch')) >= LATCH_BUSY,
+      !isLatch &&
+      keyPatternOf(world) === 'one' &&
+      totalShare(waitsFor(waits, 'latch')) >= LATCH_BUSY,
     isQueueShort: limit.type === 'slowed' && totalShare(waitsFor(waits, 'room')) >= QUEUED,
     faults: mayHideFaults ? (slowParts(world, waits) ?? slowCommits(world, bottleneck)) : null,
   };

@@ -4,7 +4,7 @@
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { StableWorld } from '../../state/world.ts';
-import { isAlive, leaderOf, storesOf, termSpans } from '../cluster/questions.ts';
+import { isAlive, leaderOf, storesOf, termSpans } from '../cluster/selectors.ts';
 import { canTalk } from '../cluster/reach.ts';
 import { mapRegions, reachesMajority } from '../cluster/region-map.ts';
 import { canServe, storeStatus } from '../cluster/store-status.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { leaderOf } from '../cluster/questions.ts';
+import { leaderOf } from '../cluster/selectors.ts';
 import { measureTraffic } from './measure.ts';
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import { busyCluster } from '../../../testing/harness/drivers/busy-cluster.ts';

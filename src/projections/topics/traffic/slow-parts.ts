@@ -4,7 +4,7 @@ import type { NodeId } from '../../../tikv/ids.ts';
 import type { SlowParts, WaitShare } from '../../state/bottleneck.ts';
 import type { LoadCost } from '../../state/traffic.ts';
 import { linkKey, type StableWorld } from '../../state/world.ts';
-import { storesOf } from '../cluster/questions.ts';
+import { storesOf } from '../cluster/selectors.ts';
 import { ranked, totalShare, waitsFor } from './wait-shares.ts';
 
 /** Faults are reported if together they take this share of the time. Each must take at least a tenth of that share. */

@@ -4,7 +4,7 @@ import { lengthInLetters } from '../../../language/text-width.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { duration, nodeName } from '../../state/format.ts';
 import type { StableWorld } from '../../state/world.ts';
-import { storesOf } from '../cluster/questions.ts';
+import { storesOf } from '../cluster/selectors.ts';
 import type { StoreMeasure, TrafficMeasure } from './measure.ts';
 import { breakdownOf, breakdownSentence } from './wait-breakdown.ts';
 import { waitShares } from './wait-shares.ts';

@@ -12,7 +12,7 @@ const MOMENTS: Readonly<Record<CommitStep, () => string>> = {
     t('after hearing of its commit, before committing the keys in other Regions'),
 };
 
-const AFTERMATHS: Readonly<Record<CommitStep, () => string>> = {
+const CONSEQUENCES: Readonly<Record<CommitStep, () => string>> = {
   'before-locks': () => t('nothing is left behind, so the transaction never happened'),
   'between-locks': () =>
     t('the lock expires, and the next client that meets it undoes the transaction'),
@@ -27,4 +27,4 @@ export const commitMoment = (step: CommitStep): string => MOMENTS[step]();
 
 /** Describes when the client dies and how its transaction ends. */
 export const commitStepMeaning = (step: CommitStep): string =>
-  t('{moment}: {aftermath}', { moment: commitMoment(step), aftermath: AFTERMATHS[step]() });
+  t('{moment}: {aftermath}', { moment: commitMoment(step), aftermath: CONSEQUENCES[step]() });

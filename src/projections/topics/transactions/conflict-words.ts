@@ -5,7 +5,7 @@ import { shown } from '../../state/format.ts';
 import { isVersion } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import { conflictKind, type PlainConflict } from './conflict-kind.ts';
-import { versionsOfKey } from './key-home.ts';
+import { versionsOfKey } from './key-lookup.ts';
 import { txnOf } from './transaction.ts';
 import { tsWord, txnName } from './txn-words.ts';
 import type { Operation } from '../../state/clients.ts';

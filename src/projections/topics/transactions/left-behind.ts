@@ -1,13 +1,15 @@
 // Detects a transaction whose locks were left for other clients to resolve.
 
-import type { Transaction } from '../../state/mvcc.ts';
+import type { TrackedTxn } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
-import { isAlive } from '../cluster/questions.ts';
-import { overAt } from './transaction.ts';
+import { isAlive } from '../cluster/selectors.ts';
+import { finishedAt } from './transaction.ts';
 
 /** Whether the client lost power before the last lock was removed, possibly after it had learned the outcome. */
-export function isLeft(world: World, txn: Transaction): boolean {
+export function hasLeftLocks(world: World, txn: TrackedTxn): boolean {
   const { since = 0, bootedAt = 0 } = world.nodes[txn.client] ?? {};
   const lostAt = isAlive(world, txn.client) ? bootedAt : since;
-  return txn.phase === 'abandoned' || (lostAt > txn.begunAt && lostAt < (overAt(txn) ?? Infinity));
+  return (
+    txn.phase === 'abandoned' || (lostAt > txn.begunAt && lostAt < (finishedAt(txn) ?? Infinity))
+  );
 }

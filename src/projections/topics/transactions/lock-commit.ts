@@ -3,7 +3,7 @@
 import { tsOf } from '../../../tikv/mvcc/timestamp.ts';
 import type { KeyVersions, LockRow } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
-import { versionsOfKey } from './key-home.ts';
+import { versionsOfKey } from './key-lookup.ts';
 import { txnOf } from './transaction.ts';
 
 /** Returns the timestamp at which a transaction committed this key, or null if it has not, or has rolled back. */

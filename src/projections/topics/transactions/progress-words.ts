@@ -5,7 +5,7 @@ import type { EntryContent } from '../../../tikv/raftstore/event.ts';
 import type { PlainTxnError } from '../../../tikv/txn/error.ts';
 import { currentStage, isIdle, stageNames } from './stages.ts';
 import { isTorn, keysEnded, lockedKeys, txnState } from './transaction.ts';
-import type { Transaction } from '../../state/mvcc.ts';
+import type { TrackedTxn } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import { conflictKind, isAfterStatement, type PlainConflict } from './conflict-kind.ts';
 import { refusalClause } from './refusal-words.ts';
@@ -13,7 +13,7 @@ import { shown } from '../../state/format.ts';
 import { tsWord, keysWord, txnName } from './txn-words.ts';
 
 /** Labels a transaction's progress, as in `committed, joe follows` or `waits for B`. */
-export function txnStateWords(world: World, txn: Transaction): string {
+export function txnStateWords(world: World, txn: TrackedTxn): string {
   const { commitTs, conflict, waits } = txn;
   const locked = lockedKeys(txn);
   const written = txn.buffer.map(([key]) => key);

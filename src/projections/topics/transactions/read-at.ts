@@ -13,7 +13,7 @@ import { encodeWrite, newRollback, newWrite, type WriteType } from '../../../tik
 import { decide } from '../../../tikv/rules/decide.ts';
 import type { Broken, Verdict } from '../../../tikv/rules/rule.ts';
 import { primaryDecides } from '../../../tikv/txn/protocol-rules.ts';
-import { regionOfKey, versionsOfKey } from './key-home.ts';
+import { regionOfKey, versionsOfKey } from './key-lookup.ts';
 import { expiryOf } from './transaction.ts';
 import type { KeyVersions, LockRow, WriteRow } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
@@ -42,7 +42,7 @@ function readerOf(versions: KeyVersions): MvccReader {
  * After checking a lock's primary, a client tells the store to read the lock's value (`committed`) or to ignore the
  * lock (`passed`).
  */
-export type Resolved = 'committed' | 'passed';
+export type LockResolution = 'committed' | 'passed';
 
 /** Whether clients check the primary before they resolve a lock. They do unless the rule `primaryDecides` is off. */
 export const asksPrimary = ({ broken }: World): boolean =>
@@ -117,9 +117,9 @@ export function settledRead(world: World, versions: KeyVersions, ts: number): Se
     : { value: null, commitTs: null, asked };
 }
 
-interface Reading {
+interface ReadAtOptions {
   /** How to treat the key's lock, if the client has already checked the status of the lock's transaction. */
-  readonly resolved?: Resolved | null;
+  readonly resolved?: LockResolution | null;
   /** The rules that are off. */
   readonly broken?: Broken;
 }
@@ -128,17 +128,18 @@ interface Reading {
 export function readAt(
   versions: KeyVersions,
   ts: number,
-  { resolved = null, broken = [] }: Reading,
+  { resolved = null, broken = [] }: ReadAtOptions,
 ): ReadAt {
   const { key } = versions;
   const reader = readerOf(versions);
   const lock = versions.lock === null ? null : lockOf(versions.lock);
-  const told = (as: Resolved) => (lock !== null && resolved === as ? [lock.startTs] : []);
+  const locksResolvedAs = (as: LockResolution) =>
+    lock !== null && resolved === as ? [lock.startTs] : [];
   const options = {
     ts,
     isolation: 'SI' as const,
-    bypassLocks: told('passed'),
-    accessLocks: told('committed'),
+    bypassLocks: locksResolvedAs('passed'),
+    accessLocks: locksResolvedAs('committed'),
     isReplicaRead: false,
     broken,
   };

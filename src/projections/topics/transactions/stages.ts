@@ -5,10 +5,10 @@ import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import type { ClientRequest, CommitPath, MoveRequest } from '../../../tikv/client/request.ts';
 import { capital } from '../../state/format.ts';
-import type { Transaction } from '../../state/mvcc.ts';
+import type { TrackedTxn } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
-import { operation } from '../cluster/questions.ts';
-import { regionOfKey } from './key-home.ts';
+import { operation } from '../cluster/selectors.ts';
+import { regionOfKey } from './key-lookup.ts';
 
 /** `lock` takes pessimistic locks. `finish` commits the keys that are still locked after the commit point. */
 export type StageKind =
@@ -20,7 +20,7 @@ export type StageKind =
   | 'finish'
   | 'rollback';
 
-export interface Stage {
+export interface TxnStage {
   readonly kind: StageKind;
   readonly keys: readonly Bytes[];
   readonly isDone: boolean;
@@ -30,7 +30,7 @@ export interface Stage {
   readonly isRefused?: true;
 }
 
-const MOST_STAGES = 5;
+const MAX_STAGES = 5;
 
 const NAMES: Readonly<Record<StageKind, (keys: string) => readonly [string, string]>> = {
   read: (keys) => [t('read {keys}', { keys }), t('Read')],
@@ -60,18 +60,18 @@ export function keysNamed(request: ClientRequest): readonly Bytes[] {
 
 const distinct = (keys: readonly Bytes[]): Bytes[] => [...new Set(keys)];
 
-const hasBegunCommit = (txn: Transaction): boolean =>
+const hasBegunCommit = (txn: TrackedTxn): boolean =>
   txn.phase === 'prewriting' || txn.calls.length > 0;
 
 /** Whether the transaction is open and waiting for its next statement. */
-export const isIdle = (world: World, { phase, lastOp }: Transaction): boolean =>
+export const isIdle = (world: World, { phase, lastOp }: TrackedTxn): boolean =>
   phase === 'open' && operation(world, lastOp)?.endedAt !== null;
 
 /** The first stage that is not done. */
-export const currentStage = (world: World, txn: Transaction): Stage | undefined =>
+export const currentStage = (world: World, txn: TrackedTxn): TxnStage | undefined =>
   txnStages(world, txn).find(({ isDone }) => !isDone);
 
-export function txnStages(world: World, txn: Transaction): Stage[] {
+export function txnStages(world: World, txn: TrackedTxn): TxnStage[] {
   if (txn.move !== null) return moveStages(world, txn.move, txn);
   const last = operation(world, txn.lastOp);
   const pending = last?.outcome?.status === 'ok' ? undefined : last?.request;
@@ -83,11 +83,11 @@ export function txnStages(world: World, txn: Transaction): Stage[] {
   const ending = isWithdrawn
     ? rollbackStages(txn)
     : commitStages(world, distinct([...locked, ...written]), txn.path, txn);
-  return [...statementStages(txn, pending, MOST_STAGES - ending.length), ...ending];
+  return [...statementStages(txn, pending, MAX_STAGES - ending.length), ...ending];
 }
 
 /** A move has its stages before its transaction begins. */
-export function moveStages(world: World, move: MoveRequest, txn: Transaction | null): Stage[] {
+export function moveStages(world: World, move: MoveRequest, txn: TrackedTxn | null): TxnStage[] {
   const keys = keysNamed(move);
   const planned = move.onePc ? '1pc' : move.asyncCommit ? 'async' : '2pc';
   return [
@@ -98,18 +98,18 @@ export function moveStages(world: World, move: MoveRequest, txn: Transaction | n
 
 /** All reads share one stage. Each locking statement gets its own while there is room, after which the oldest are merged. */
 function statementStages(
-  txn: Transaction,
+  txn: TrackedTxn,
   pending: ClientRequest | undefined,
   room: number,
-): Stage[] {
+): TxnStage[] {
   const type = pending?.type;
   const named = pending === undefined ? [] : keysNamed(pending);
   const isReading = type === 'read' || type === 'txn-get' || type === 'txn-scan';
   const isLocking = txn.pessimistic && (type === 'lock' || type === 'insert');
   const read = distinct(txn.reads.map(({ key }) => key));
-  const reads: Stage[] =
+  const reads: TxnStage[] =
     isReading || read.length === 0 ? [] : [{ kind: 'read', keys: read, isDone: true }];
-  const open: Stage[] =
+  const open: TxnStage[] =
     isReading || isLocking
       ? [{ kind: isReading ? 'read' : 'lock', keys: named, isDone: false }]
       : [];
@@ -121,13 +121,13 @@ function statementStages(
     .filter(({ keys }) => keys.length > 0);
   const shared = held.splice(0, held.length - Math.max(1, room - reads.length - open.length) + 1);
   if (shared[0]) held.unshift({ at: shared[0].at, keys: shared.flatMap(({ keys }) => keys) });
-  const locks = held.map(({ keys }): Stage => ({ kind: 'lock', keys, isDone: true }));
+  const locks = held.map(({ keys }): TxnStage => ({ kind: 'lock', keys, isDone: true }));
   const beforeRead = held.filter(({ at }) => at < (txn.reads.at(-1)?.at ?? 0)).length;
   return [...locks.toSpliced(beforeRead, 0, ...reads), ...open].slice(-room);
 }
 
-function rollbackStages({ deadlock, phase }: Transaction): Stage[] {
-  const rollback: Stage = { kind: 'rollback', keys: [], isDone: phase === 'rolled-back' };
+function rollbackStages({ deadlock, phase }: TrackedTxn): TxnStage[] {
+  const rollback: TxnStage = { kind: 'rollback', keys: [], isDone: phase === 'rolled-back' };
   if (deadlock === null) return [rollback];
   return [{ kind: 'lock', keys: [deadlock.key], isDone: true, isRefused: true }, rollback];
 }
@@ -136,8 +136,8 @@ function commitStages(
   world: World,
   keys: readonly Bytes[],
   path: CommitPath,
-  txn: Transaction | null,
-): Stage[] {
+  txn: TrackedTxn | null,
+): TxnStage[] {
   if (keys.length === 0) return [];
   const primary = txn?.primary ?? keys[0] ?? '';
   // The keys in the primary's Region are committed with it. The call still knows them after a split or a merge.
@@ -151,7 +151,7 @@ function commitStages(
   const rows = new Map(txn?.keys.map((row) => [row.key, row]));
   const isOver = (key: Bytes): boolean =>
     rows.has(key) ? rows.get(key)?.end === 'committed' : isCommitted;
-  const finish = (left: readonly Bytes[]): Stage[] =>
+  const finish = (left: readonly Bytes[]): TxnStage[] =>
     left.length === 0 ? [] : [{ kind: 'finish', keys: left, isDone: left.every(isOver) }];
   const decision = { isDone: isCommitted, decides: true } as const;
   // The path changes when the client finds out that one phase is not possible.

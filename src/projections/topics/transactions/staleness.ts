@@ -5,14 +5,16 @@ import type { ClientRequest, StalePath } from '../../../tikv/client/request.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { physicalOf } from '../../../tikv/mvcc/timestamp.ts';
 import { pdNode } from '../cluster/pd-group.ts';
-import { instantOn } from '../cluster/questions.ts';
+import { instantOn } from '../cluster/selectors.ts';
 import type { Operation } from '../../state/clients.ts';
 import { duration } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 
-export type StaleRead = Extract<ClientRequest, { type: 'read' }> & { readonly read: StalePath };
+export type StaleReadRequest = Extract<ClientRequest, { type: 'read' }> & {
+  readonly read: StalePath;
+};
 
-export const isStaleRead = (request: ClientRequest): request is StaleRead =>
+export const isStaleRead = (request: ClientRequest): request is StaleReadRequest =>
   request.type === 'read' && request.read?.type === 'stale';
 
 /** Uses PD's clock, unless PD's timestamps are ahead of it, as they are after a restart. */

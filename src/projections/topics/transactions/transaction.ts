@@ -4,10 +4,10 @@ import type { Bytes } from '../../../base/bytes.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { physicalOf, tsOf } from '../../../tikv/mvcc/timestamp.ts';
 import { pdNode } from '../cluster/pd-group.ts';
-import { instantOn } from '../cluster/questions.ts';
-import { versionsNow } from './key-home.ts';
+import { instantOn } from '../cluster/selectors.ts';
+import { versionsNow } from './key-lookup.ts';
 import type { Operation } from '../../state/clients.ts';
-import type { LockRow, LockSpan, Transaction, TxnKey } from '../../state/mvcc.ts';
+import type { LockRow, LockSpan, TrackedTxn, TxnKey } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 
 export type TxnState =
@@ -37,7 +37,7 @@ export type TxnState =
  * Returns the state of a transaction. What has happened to its keys on the stores takes priority over the phase that
  * its client reports, because the client learns of each change later.
  */
-export function txnState(txn: Transaction): TxnState {
+export function txnState(txn: TrackedTxn): TxnState {
   const { phase, keys, committedAt, endedAt } = txn;
   if (committedAt !== null) return lockedKeys(txn).length > 0 ? 'committed' : 'done';
   if (phase === 'failed') return phase;
@@ -46,18 +46,18 @@ export function txnState(txn: Transaction): TxnState {
   if (isDeadlocked(txn)) return 'deadlocked';
   if (phase === 'committed') return 'done';
   if (phase !== 'prewriting') return phase;
-  const isHeld = ([key]: Transaction['buffer'][number]) => lockedKeys(txn).includes(key);
+  const isHeld = ([key]: TrackedTxn['buffer'][number]) => lockedKeys(txn).includes(key);
   return txn.buffer.every(isHeld) ? 'locked' : 'locking';
 }
 
 /** After a deadlock error, a transaction counts as deadlocked until it locks another key or ends. */
-export function isDeadlocked({ deadlock, keys, endedAt }: Transaction): boolean {
+export function isDeadlocked({ deadlock, keys, endedAt }: TrackedTxn): boolean {
   if (deadlock === null || endedAt !== null) return false;
   return keys.every(({ lockedAt }) => (lockedAt ?? 0) <= deadlock.at);
 }
 
 /** Returns the keys that the transaction still has locked, according to the newest state that any store has applied. */
-export const lockedKeys = ({ keys }: Transaction): Bytes[] =>
+export const lockedKeys = ({ keys }: TrackedTxn): Bytes[] =>
   keys
     .filter(({ lockedAt, endedAt }) => lockedAt !== null && endedAt === null)
     .map(({ key }) => key);
@@ -67,37 +67,37 @@ export const locksIn = ({ earlier = [], lockedAt, expiresAt, endedAt }: TxnKey):
   lockedAt === null ? [] : [...earlier, { lockedAt, expiresAt, endedAt }];
 
 /** Returns the transaction's keys that have the given outcome, in the order in which they were locked. */
-export const keysEnded = ({ keys }: Transaction, end: TxnKey['end']): Bytes[] =>
+export const keysEnded = ({ keys }: TrackedTxn, end: TxnKey['end']): Bytes[] =>
   keys.filter((row) => row.end === end).map(({ key }) => key);
 
 /**
  * Whether the transaction has lost its atomicity: one key is committed, although another is rolled back or the
  * transaction has not reached its commit point. This can happen only if a rule is off.
  */
-export const isTorn = (txn: Transaction): boolean =>
+export const isTorn = (txn: TrackedTxn): boolean =>
   keysEnded(txn, 'committed').length > 0 &&
   (txn.committedAt === null || keysEnded(txn, 'rolled-back').length > 0);
 
-export const txnOf = (world: World, startTs: number | 'max'): Transaction | null =>
+export const txnOf = (world: World, startTs: number | 'max'): TrackedTxn | null =>
   world.transactions.list.findLast((each) => each.startTs === startTs) ?? null;
 
 /** Returns the transactions of a `move` operation, one for each attempt, oldest first. */
-export const attemptsOf = (world: World, { op }: Operation): Transaction[] =>
+export const attemptsOf = (world: World, { op }: Operation): TrackedTxn[] =>
   world.transactions.list.filter(({ move, lastOp }) => move !== null && lastOp === op);
 
-export interface HeldKey {
+export interface LockedKey {
   readonly key: Bytes;
   readonly region: RegionId;
   readonly lock: LockRow;
   /** The transaction that holds the lock, or null if it is so old that `World` no longer keeps it. */
-  readonly txn: Transaction | null;
+  readonly txn: TrackedTxn | null;
   readonly isExpired: boolean;
   /** The transactions that wait for the lock, starting with the one that has waited longest. */
-  readonly waiting: readonly Transaction[];
+  readonly waiting: readonly TrackedTxn[];
 }
 
 /** Returns all locks in key order, as the Regions' leaders see them. */
-export function heldLocks(world: World): HeldKey[] {
+export function heldLocks(world: World): LockedKey[] {
   const waits = world.transactions.list.filter((txn) => txn.waits !== null);
   return versionsNow(world).flatMap(({ key, region, lock }) => {
     if (lock === null) return [];
@@ -120,7 +120,7 @@ export function expiryOf(world: World, { startTs, ttl }: Pick<LockRow, 'startTs'
 }
 
 /** Returns when the transaction had both ended and released its last lock, or null if that has not happened yet. */
-export function overAt(txn: Transaction): Micros | null {
+export function finishedAt(txn: TrackedTxn): Micros | null {
   if (txn.endedAt === null || lockedKeys(txn).length > 0) return null;
   return Math.max(txn.endedAt, ...txn.keys.map(({ endedAt }) => endedAt ?? 0));
 }

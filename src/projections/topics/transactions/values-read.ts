@@ -2,12 +2,12 @@
 
 import type { World } from '../../state/world.ts';
 import type { Bytes } from '../../../base/bytes.ts';
-import type { Transaction } from '../../state/mvcc.ts';
+import type { TrackedTxn } from '../../state/mvcc.ts';
 
 /** Returns the values that the transaction's point reads have found. Scans are not included. */
 export function valuesRead(
   world: World,
-  { client, begunAt, lastOp, reads }: Transaction,
+  { client, begunAt, lastOp, reads }: TrackedTxn,
 ): Map<Bytes, Bytes> {
   const got = new Map<Bytes, Bytes>();
   for (const { op, request, outcome, endedAt } of world.clients[client]?.ended ?? []) {

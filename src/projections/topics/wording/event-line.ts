@@ -1,19 +1,19 @@
 // Defines the content of a line in the event list, before its position and time are assigned.
 
-import type { Part } from '../../../language/translate.ts';
+import type { TextPart } from '../../../language/translate.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
-import type { Act } from '../../state/acts.ts';
-import type { Family, Glyph } from './line.ts';
+import type { RecordedAct } from '../../state/acts.ts';
+import type { LineFamily, Glyph } from './line.ts';
 
 export interface EventLine {
   readonly glyph: Glyph;
-  readonly family: Family;
+  readonly family: LineFamily;
   /** The whole sentence, without a final period. */
-  readonly parts: readonly Part[];
+  readonly parts: readonly TextPart[];
   readonly nodes: readonly NodeId[];
   /** Messages that one step sends to several stores share a line, which the list rewrites for each additional receiver. */
   readonly sending?: Sending;
-  readonly act?: Act;
+  readonly act?: RecordedAct;
   readonly region?: number;
   readonly namesRegion?: boolean;
   readonly index?: number;
@@ -26,15 +26,15 @@ export interface Sending {
   readonly entries: readonly [first: number, last: number] | null;
 }
 
-export const fault = (nodes: readonly NodeId[], parts: readonly Part[]): EventLine => ({
+export const faultLine = (nodes: readonly NodeId[], parts: readonly TextPart[]): EventLine => ({
   glyph: 'fault',
   family: 'faults',
   nodes,
   parts,
 });
 
-export const mending = (
+export const repairLine = (
   glyph: 'heal' | 'start',
   nodes: readonly NodeId[],
-  parts: readonly Part[],
+  parts: readonly TextPart[],
 ): EventLine => ({ glyph, family: 'faults', nodes, parts });

@@ -2,12 +2,12 @@
 
 import { byType, type ByType } from '../../../base/by-type.ts';
 import type {
-  AnswerPlace,
-  MissingSign,
+  BooleanContext,
+  MissingPunctuation,
   Mistake,
   RuleType,
   ValueKind,
-  WantedArgument,
+  ExpectedArgument,
 } from '../../../base/expression-mistake.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { suggestion } from '../../state/format.ts';
@@ -24,7 +24,7 @@ const VALUE_KINDS: Readonly<Record<ValueKind | RuleType, () => string>> = {
   null: () => 'null',
 };
 
-const MISSING_SIGNS: Readonly<Record<MissingSign, () => string>> = {
+const MISSING_SIGNS: Readonly<Record<MissingPunctuation, () => string>> = {
   'choice-colon': () => t('Missing `:` between the two values of `? :`.'),
   'index-bracket': () => t('Missing `]` after the index.'),
   parenthesis: () => t('Missing `)` at the end of the parentheses.'),
@@ -33,7 +33,7 @@ const MISSING_SIGNS: Readonly<Record<MissingSign, () => string>> = {
   'argument-comma': () => t('Missing `,` between the arguments.'),
 };
 
-const WANTED_ARGUMENTS: Readonly<Record<WantedArgument, () => string>> = {
+const WANTED_ARGUMENTS: Readonly<Record<ExpectedArgument, () => string>> = {
   number: () => t('This needs a number.'),
   numbers: () => t('This needs numbers.'),
   predicate: () => t('This needs a predicate, such as `e => e.term > 5`.'),
@@ -45,7 +45,7 @@ const argumentCount = (min: number, max: number): string =>
     ? t('{count, plural, =0 {no argument} one {one argument} other {# arguments}}', { count: min })
     : t('{min} to {max} arguments', { min, max });
 
-function notAnAnswer(place: AnswerPlace, found: string): string {
+function notAnAnswer(place: BooleanContext, found: string): string {
   switch (place) {
     case 'rule':
       return t('A rule must be true or false, but this is {found}.', { found });

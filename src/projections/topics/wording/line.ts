@@ -1,8 +1,8 @@
 // Defines a line of the event list: an icon, a sentence in parts, and the nodes, Region and entry that it refers to.
 
-import { t, type Part } from '../../../language/translate.ts';
+import { t, type TextPart } from '../../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { Act } from '../../state/acts.ts';
+import type { RecordedAct } from '../../state/acts.ts';
 
 /** The icon before a line. */
 export type Glyph =
@@ -33,17 +33,17 @@ export type Glyph =
   | 'pd';
 
 /** The categories by which the list can be filtered. */
-export type Family = 'faults' | 'elections' | 'replication' | 'clients' | 'pd' | 'messages';
+export type LineFamily = 'faults' | 'elections' | 'replication' | 'clients' | 'pd' | 'messages';
 
-export interface Line {
+export interface ListLine {
   /** The line's record, or the first one if the line represents several. */
   readonly n: number;
   /** The last record that changed the line. */
   readonly lastN: number;
   readonly at: Micros;
   readonly glyph: Glyph;
-  readonly family: Family;
-  readonly parts: readonly Part[];
+  readonly family: LineFamily;
+  readonly parts: readonly TextPart[];
   /** The nodes involved, starting with the one that acts. */
   readonly nodes: readonly NodeId[];
   readonly region: RegionId | null;
@@ -55,20 +55,20 @@ export interface Line {
   /** The Regions that this operation is known to need so far. */
   readonly opRegions?: readonly RegionId[];
   /** The command or operator behind the line, so that the page can reword it from a lesson's perspective. */
-  readonly act: Act | null;
+  readonly act: RecordedAct | null;
 }
 
 /** The key includes the glyph, because a record can have both its own line and one about an overdue heartbeat. */
-export const lineKey = (line: Line): string => `${line.n} ${line.glyph}`;
+export const lineKey = (line: ListLine): string => `${line.n} ${line.glyph}`;
 
-export const textOfParts = (parts: readonly Part[]): string =>
+export const textOfParts = (parts: readonly TextPart[]): string =>
   parts.map(({ text }) => text).join('');
 
 /** Returns a line's sentence as plain text. */
-export const lineText = (line: Line): string => textOfParts(line.parts);
+export const lineText = (line: ListLine): string => textOfParts(line.parts);
 
 /** Turns a line or a clause into a sentence by adding a period. */
 export const asSentence = (clause: string): string => t('{clause}.', { clause });
 
 /** Removes the final period, which lines never have. This is only typography, and no logic depends on it. */
-export const withoutStop = (sentence: string): string => sentence.replace(/[.。]$/u, '');
+export const withoutPeriod = (sentence: string): string => sentence.replace(/[.。]$/u, '');

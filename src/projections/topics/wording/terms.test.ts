@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ENGLISH, setLanguage } from '../../../language/translate.ts';
 import { allJudges } from '../../../sim/judges/invariant-monitor.ts';
-import { brokenWords } from '../rules/broken-words.ts';
+import { violationHeading } from '../rules/violation-words.ts';
 import { invariantWords } from '../rules/invariant-words.ts';
 import { KNOWN_RULES, ruleWords } from '../rules/rule-words.ts';
 import { reasonedRule } from '../rules/rule-reasons.ts';
@@ -76,5 +76,5 @@ test('each invariant has a sentence of its own', () => {
 });
 
 test('each broken promise has words for people who do not know its name', () => {
-  expect(allJudges().filter(({ name }) => brokenWords(name) === name)).toEqual([]);
+  expect(allJudges().filter(({ name }) => violationHeading(name) === name)).toEqual([]);
 });

@@ -474,7 +474,7 @@ function finderOf(isLabel: boolean): Finder {
 
 const finders = perLanguage(() => ({ inProse: finderOf(false), inLabels: finderOf(true) }));
 
-export interface Piece {
+export interface TermPiece {
   readonly text: string;
   /** The key in `TERMS`, or null for ordinary text. */
   readonly term: string | null;
@@ -510,8 +510,8 @@ function termAt(finder: Finder, text: string, { 0: word, index }: RegExpExecArra
 }
 
 /** Splits text into pieces, marking the first occurrence of each term. */
-export function termsIn(text: string): Piece[] {
-  const pieces: Piece[] = [];
+export function termsIn(text: string): TermPiece[] {
+  const pieces: TermPiece[] = [];
   const seen = new Set<string>();
   const { inProse } = finders();
   let end = 0;

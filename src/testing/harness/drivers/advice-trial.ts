@@ -2,13 +2,13 @@
 // is then forked three ways: one copy continues untouched, one has the diagnosed cause removed, and one takes the
 // suggested step.
 
-import { evenBorders, PEOPLE } from '../../../base/people.ts';
+import { evenSplitKeys, PEOPLE } from '../../../base/people.ts';
 import { below, newRng, pick, type Rng } from '../../../base/rng.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
-import { printWish } from '../../../lab/commands/print-wish.ts';
-import { forkPoint } from '../../../lab/fork.ts';
-import { startInMemory } from '../../../lab/in-memory.ts';
-import type { Step } from '../../../projections/explanations/actions/offer.ts';
+import { printTry } from '../../../lab/commands/print-try-request.ts';
+import { forkPoint } from '../../../lab/in-memory/fork.ts';
+import { startInMemory } from '../../../lab/in-memory/in-memory.ts';
+import type { SuggestedStep } from '../../../projections/explanations/actions/offer.ts';
 import { trafficStep } from '../../../projections/explanations/actions/traffic-step.ts';
 import type { Bottleneck, SlowParts } from '../../../projections/state/bottleneck.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -23,7 +23,7 @@ import { memoryHosts } from '../../../sim/memory-hosts.ts';
 import { SECOND } from '../../../tikv/ids.ts';
 import { runAll } from './lab-of.ts';
 
-export interface Attempt {
+export interface RemedyResult {
   readonly lines: readonly string[];
   /** Requests done per second some time after the lines, and at the same time in the untouched copy. */
   readonly done: number;
@@ -36,8 +36,8 @@ export interface AdviceTrial {
   readonly script: string;
   readonly diagnosis: Bottleneck;
   /** Null if Loom named no cause. */
-  readonly removal: Attempt | null;
-  readonly step: Attempt | null;
+  readonly removal: RemedyResult | null;
+  readonly step: RemedyResult | null;
 }
 
 interface Scenario {
@@ -85,7 +85,7 @@ function scenarioOf(seed: number): Scenario {
       'wait 4s',
       ...[PEOPLE.slice(0, 50), PEOPLE.slice(50)].map((half) => `batch-put ${half.join(' 1 ')} 1`),
       'wait 1s',
-      ...(regions > 1 ? [`split-at-leader r1 ${evenBorders(regions).join(' ')}`] : []),
+      ...(regions > 1 ? [`split-at-leader r1 ${evenSplitKeys(regions).join(' ')}`] : []),
       'wait 20s',
       `config set cpu.request-time ${pick(rng, [0, 5, 20, 20, 20, 40, 100])}`,
       ...Array.from({ length: below(rng, 4) }, () => faultOf(rng, names)).flat(),
@@ -172,7 +172,10 @@ export async function adviceTrial(seed: number): Promise<AdviceTrial> {
   const removal = removalOf(world, diagnosis);
   const fork = await forkPoint(lab, hosts);
   const untouched = await fork(() => undefined);
-  const attempt = async (changes: readonly string[], settles: number): Promise<Attempt | null> => {
+  const attempt = async (
+    changes: readonly string[],
+    settles: number,
+  ): Promise<RemedyResult | null> => {
     if (changes.length === 0) return null;
     const copy = await fork(() => undefined);
     await runAll(copy, changes);
@@ -195,5 +198,5 @@ export async function adviceTrial(seed: number): Promise<AdviceTrial> {
   };
 }
 
-const lineOf = (step: Step): string =>
-  'wish' in step ? printWish(step.wish) : printCommand(step.command);
+const lineOf = (step: SuggestedStep): string =>
+  'request' in step ? printTry(step.request) : printCommand(step.command);

@@ -1,8 +1,8 @@
 // Sets up the Traffic cluster with a given number of stores and Regions, for capacity tests.
 
-import { evenBorders, PEOPLE } from '../../../base/people.ts';
-import type { InMemory } from '../../../lab/in-memory.ts';
-import type { Lab } from '../../../lab/lab.ts';
+import { evenSplitKeys, PEOPLE } from '../../../base/people.ts';
+import type { InMemory } from '../../../lab/in-memory/in-memory.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
 import {
   measureTraffic,
   type TrafficMeasure,
@@ -19,7 +19,7 @@ export interface BusyShape {
 }
 
 /** Returns once every key is written, the Regions are equal in size, and PD has had time to spread them. */
-export async function busyCluster(seed: number, shape: BusyShape = {}): Promise<Lab> {
+export async function busyCluster(seed: number, shape: BusyShape = {}): Promise<ClusterLab> {
   const { stores = 3, regions = 1, onRecords } = shape;
   const settings = { ...TRAFFIC_CLUSTER.settings, ...shape.settings };
   const lab = await labOf(seed, { ...TRAFFIC_CLUSTER, stores, settings }, onRecords);
@@ -29,13 +29,13 @@ export async function busyCluster(seed: number, shape: BusyShape = {}): Promise<
     ...halves.map((names) => `batch-put ${names.join(' 1 ')} 1`),
     'wait 1s',
   ]);
-  const borders = evenBorders(regions);
+  const borders = evenSplitKeys(regions);
   if (regions > 1) await runAll(lab, [`split-at-leader r1 ${borders.join(' ')}`, 'wait 25s']);
   return lab;
 }
 
 /** Starts traffic with these options, lets the queues fill, and measures 15 seconds. */
-export async function underTraffic(lab: Lab, options: string): Promise<TrafficMeasure> {
+export async function underTraffic(lab: ClusterLab, options: string): Promise<TrafficMeasure> {
   await runAll(lab, [`load traffic ${options}`, 'wait 20s']);
   return measureTraffic(lab.world, 15);
 }

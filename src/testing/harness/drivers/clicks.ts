@@ -1,14 +1,14 @@
 // Generates the commands that a user's clicks on the workbench issue, for tests of free play.
 
-import type { Lab } from '../../../lab/lab.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
 import { pdMembers } from '../../../projections/topics/cluster/pd-group.ts';
-import { storesOf } from '../../../projections/topics/cluster/questions.ts';
+import { storesOf } from '../../../projections/topics/cluster/selectors.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
-import { mendAll } from '../../../projections/topics/network/broken.ts';
+import { repairAll } from '../../../projections/topics/network/active-faults.ts';
 import { clusterChanges } from '../../../ui/actions/table/cluster-changes.ts';
 import { regionActions } from '../../../ui/actions/table/region-actions.ts';
-import { commandsOf } from '../../../ui/actions/tool-work.ts';
+import { commandsOf } from '../../../ui/actions/tool-commands.ts';
 import { tryNext } from '../../../ui/panels/story/try-next.ts';
 
 export const GESTURES = [
@@ -27,7 +27,7 @@ export const GESTURES = [
 
 /** The commands of one click; `a` and `b` choose where it lands. */
 export function click(
-  { world }: Lab,
+  { world }: ClusterLab,
   gesture: (typeof GESTURES)[number],
   a: number,
   b: number,
@@ -66,7 +66,7 @@ export function click(
       return [{ type: 'request', client: 'c1', request: one(requests, a) }];
     }
     case 'heal':
-      return mendAll(world);
+      return repairAll(world);
     case 'wait':
       return [];
   }

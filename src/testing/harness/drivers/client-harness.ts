@@ -3,7 +3,7 @@
 
 import { must } from '../../../base/assert.ts';
 import { newRng } from '../../../base/rng.ts';
-import { Client, type ClientMessage } from '../../../tikv/client/client.ts';
+import { KvClient, type ClientMessage } from '../../../tikv/client/client.ts';
 import type { ClientEvent } from '../../../tikv/client/event.ts';
 import type { ClientOutcome, ClientRequest, TxnMode } from '../../../tikv/client/request.ts';
 import { settingsFrom, type SettingChanges } from '../../../tikv/config.ts';
@@ -22,7 +22,7 @@ import { ScheduledStore } from '../../model/scheduled-store.ts';
 
 const LATENCY: Micros = 1000;
 
-export interface Call {
+export interface ClientCall {
   readonly client: number;
   readonly request: TxnRequest;
   readonly region: Region;
@@ -32,7 +32,7 @@ export interface Call {
 }
 
 /** How a test intercepts a call: it supplies a response, drops the call or its response, or holds it until `letGo`. */
-type Meddling =
+type Interception =
   | { readonly refuse: RegionError }
   | { readonly answer: TxnAnswer }
   | 'lose'
@@ -42,9 +42,9 @@ type Meddling =
   | null;
 
 /** Intercepts the calls of one type that contain `key`, or all calls of that type if `key` is null. */
-export const meddling =
-  (type: TxnRequest['type'], key: string | null, how: Meddling) =>
-  ({ request }: Call): Meddling =>
+export const intercept =
+  (type: TxnRequest['type'], key: string | null, how: Interception) =>
+  ({ request }: ClientCall): Interception =>
     request.type === type && (key === null || keysOf(request).includes(key)) ? how : null;
 
 export const begin = (mode: TxnMode = {}): ClientRequest => ({
@@ -62,12 +62,12 @@ export const rollback: ClientRequest = { type: 'rollback', name: null };
 
 export class ClientHarness {
   readonly store = new ScheduledStore();
-  readonly calls: Call[] = [];
+  readonly calls: ClientCall[] = [];
   readonly events: { readonly client: number; readonly event: ClientEvent }[] = [];
   readonly pdCalls: PdCall[] = [];
-  readonly clients: Client[] = [];
+  readonly clients: KvClient[] = [];
   regions: Region[] = [];
-  meddle: (call: Call) => Meddling = () => null;
+  meddle: (call: ClientCall) => Interception = () => null;
   now: Micros = 1_000_000;
   /** The rules that the clients currently ignore. */
   readonly broken = { rules: [] as readonly string[] };
@@ -116,7 +116,7 @@ export class ClientHarness {
     const rng = newRng(client, 'bench');
     const { broken } = this;
     const options = { sink, settings: settingsFrom(settings), rng, firstCall: 1, broken };
-    this.clients[client] = new Client(options);
+    this.clients[client] = new KvClient(options);
   }
 
   /** The right half keeps the Region's id. */
@@ -147,7 +147,7 @@ export class ClientHarness {
     });
   }
 
-  #client(client: number): Client {
+  #client(client: number): KvClient {
     return must(this.clients[client], `client ${client}`);
   }
 
@@ -229,7 +229,7 @@ export class ClientHarness {
       const { request, context } = message;
       const region = this.regions.find((each) => each.id === context.regionId);
       const asked = { ...must(region, 'a Region'), epoch: context.regionEpoch };
-      const call: Call = { client, request, region: asked, to, at: this.now };
+      const call: ClientCall = { client, request, region: asked, to, at: this.now };
       this.calls.push(call);
       this.#meddle(call, id);
     }
@@ -239,18 +239,18 @@ export class ClientHarness {
     this.#at(this.now + LATENCY, run);
   }
 
-  #meddle(call: Call, id: number): void {
-    const meddling = this.meddle(call);
+  #meddle(call: ClientCall, id: number): void {
+    const intercept = this.meddle(call);
     const client = this.#client(call.client);
-    const arrive = () => this.#arrive(call, id, meddling === 'mute');
-    if (meddling === 'lose') return;
-    if (meddling === 'hold') this.#held.push(arrive);
-    else if (meddling === 'unreachable') this.#back(() => client.onSendFailed(id));
-    else if (meddling === null || meddling === 'mute') this.#at(this.now + LATENCY, arrive);
-    else if ('refuse' in meddling)
-      this.#at(this.now + LATENCY, () => this.#refuse(call, id, meddling.refuse));
+    const arrive = () => this.#arrive(call, id, intercept === 'mute');
+    if (intercept === 'lose') return;
+    if (intercept === 'hold') this.#held.push(arrive);
+    else if (intercept === 'unreachable') this.#back(() => client.onSendFailed(id));
+    else if (intercept === null || intercept === 'mute') this.#at(this.now + LATENCY, arrive);
+    else if ('refuse' in intercept)
+      this.#at(this.now + LATENCY, () => this.#refuse(call, id, intercept.refuse));
     else {
-      const result = { ok: true, response: meddling.answer } as const;
+      const result = { ok: true, response: intercept.answer } as const;
       const regionId = call.region.id;
       this.#back(() => client.onKvResponse({ type: 'txn-response', id, regionId, result }));
     }
@@ -262,14 +262,14 @@ export class ClientHarness {
     for (const arrive of this.#held.splice(0)) this.#at(this.now, arrive);
   }
 
-  #refuse(call: Call, id: number, error: RegionError): void {
+  #refuse(call: ClientCall, id: number, error: RegionError): void {
     const result = { ok: false, error } as const;
     const regionId = call.region.id;
     const client = this.#client(call.client);
     this.#back(() => client.onKvResponse({ type: 'txn-response', id, regionId, result }));
   }
 
-  #arrive(call: Call, id: number, isMuted: boolean): void {
+  #arrive(call: ClientCall, id: number, isMuted: boolean): void {
     const { region } = call;
     const now = must(
       this.regions.find((each) => each.id === region.id),

@@ -1,16 +1,16 @@
 // Enumerates every run in which a built-in lesson shows a figure: after each step, and with each handle in each position.
 
 import { must } from '../../../base/assert.ts';
-import type { Lab } from '../../../lab/lab.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
 import { problemWords } from '../../../lab/syntax/field-path.ts';
 import { SCRIPTED } from '../../../lessons/catalogue.ts';
-import type { FigureAsk } from '../../../projections/pictures/figures/kit/figure.ts';
+import type { FigureOptions } from '../../../projections/pictures/figures/kit/figure.ts';
 import { isDrawnFrom, type FigureRun } from '../../../projections/pictures/figures/kit/run.ts';
 import { playScene } from '../../../scenes/play-scene.ts';
-import { type SceneSource, type Scene, type Try } from '../../../scenes/scene-format.ts';
-import { askOf, partsOf, pictureOf } from '../../../scenes/scene-picture.ts';
+import { type SceneSource, type Scene, type StepTry } from '../../../scenes/scene-format.ts';
+import { figureRequestOf, shownParts, pictureOf } from '../../../scenes/scene-picture.ts';
 import { readScene } from '../../../scenes/scene-reader.ts';
-import { withMove, withRecordsBefore, type Move } from '../../../scenes/scene-try.ts';
+import { withMove, withRecordsBefore, type HandleMove } from '../../../scenes/scene-try.ts';
 import { startTry, type TryPlayer } from '../../../scenes/try-player.ts';
 import { memoryHosts } from '../../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -19,14 +19,14 @@ import { figureOf, type FigureName } from '../../../projections/pictures/views/n
 import { newRng, pick } from '../../../base/rng.ts';
 import { isWholeMatrix } from '../whole-matrix.ts';
 
-export interface Shown {
+export interface ShownFigure {
   /** A label for test failures, such as `split-vote/elected $s1=1.2`. */
   readonly where: string;
   readonly run: FigureRun;
-  readonly ask: FigureAsk;
+  readonly ask: FigureOptions;
   /** The whole journal. An oracle reads nothing else. */
   readonly journal: readonly JournalRecord[];
-  readonly lab: Lab;
+  readonly lab: ClusterLab;
 }
 
 export function sceneOf(source: unknown): Scene {
@@ -45,16 +45,16 @@ export const scenesWith = (name: FigureName): Scene[] =>
 export async function atEachStep(
   scene: Scene,
   name: FigureName,
-  look: (shown: Shown) => void,
+  visit: (shown: ShownFigure) => void,
 ): Promise<void> {
   const journal: JournalRecord[] = [];
-  let current: Lab | null = null;
+  let current: ClusterLab | null = null;
   await playScene(scene, {
     onRecord(lab, record) {
       current = lab;
       journal.push(record);
     },
-    told(done) {
+    onStep(done) {
       const step = scene.script.find(({ id }) => id === done.id);
       if (!done.ok || figureOf(pictureOf(scene, step)) !== name) return;
       const lab = must(current, 'a lab');
@@ -63,36 +63,36 @@ export async function atEachStep(
         records: journal.filter(isDrawnFrom),
         now: lab.conductor.now,
       };
-      const ask = askOf(partsOf(scene, step), done.highlight, 1);
-      look({ where: `${scene.id}/${done.id}`, run, ask, journal, lab });
+      const ask = figureRequestOf(shownParts(scene, step), done.highlight, 1);
+      visit({ where: `${scene.id}/${done.id}`, run, ask, journal, lab });
     },
   });
 }
 
-async function playFrom(player: TryPlayer, moves: readonly Move[]) {
+async function playFrom(player: TryPlayer, moves: readonly HandleMove[]) {
   const { lab, tried } = await player.play(moves);
   return { lab, tried: withRecordsBefore(player.before, tried) };
 }
 
 /** Plays a step's “Try it” with these handle moves. Steps are counted from 0. */
-export const playTry = async (scene: Scene, step: number, moves: readonly Move[]) =>
+export const playTry = async (scene: Scene, step: number, moves: readonly HandleMove[]) =>
   playFrom(await startTry(scene, step), moves);
 
 /** A “Try it” with more combinations than this is played with only one or two handles moved, in all their positions. */
 const COMBINATIONS_MAX = 150;
 
 /** Lists every combination of positions, up to `COMBINATIONS_MAX`. Cumulative moves are tried alone and in every pair. */
-export function movesOf(tried: Try): Move[][] {
+export function movesOf(tried: StepTry): HandleMove[][] {
   const each = tried.handles.map(({ name, values }) => values.map((value) => ({ name, value })));
   const single = each.flat();
   const pairs = single.flatMap((first) => single.map((second) => [first, second]));
-  const all = each.reduce<Move[][]>(
+  const all = each.reduce<HandleMove[][]>(
     (lists, moves) => lists.flatMap((list) => moves.map((move) => [...list, move])),
     [[]],
   );
   const isFew = tried.from !== undefined && all.length <= COMBINATIONS_MAX;
   const lists = (isFew ? all : [...single.map((move) => [move]), ...pairs]).map((list) =>
-    list.reduce<Move[]>((moves, move) => withMove(tried, moves, move), []),
+    list.reduce<HandleMove[]>((moves, move) => withMove(tried, moves, move), []),
   );
   return [...new Map(lists.map((list) => [JSON.stringify(list), list])).values()];
 }
@@ -104,14 +104,20 @@ const REPLAYED = 3;
 export async function atEachMove(
   scene: Scene,
   name: FigureName,
-  look: (shown: Shown & { moves: readonly Move[]; refused: string | null }) => Promise<void> | void,
-  positions: (tried: Try) => Move[][] = movesOf,
+  visit: (
+    shown: ShownFigure & { moves: readonly HandleMove[]; refused: string | null },
+  ) => Promise<void> | void,
+  positions: (tried: StepTry) => HandleMove[][] = movesOf,
 ): Promise<void> {
   const { steps } = await playScene(scene);
   for (const [i, step] of scene.script.entries()) {
     if (step.try === undefined || pictureOf(scene, step) !== name) continue;
     const done = steps[i];
-    const ask = askOf(partsOf(scene, step), done?.ok === true ? done.highlight : [], 1);
+    const ask = figureRequestOf(
+      shownParts(scene, step),
+      done?.ok === true ? done.highlight : [],
+      1,
+    );
     const player = await startTry(scene, i, () => true);
     const all = positions(step.try);
     const rng = newRng(i, scene.id);
@@ -125,19 +131,19 @@ export async function atEachMove(
       }
       const journal = tried.run.records;
       const run = { ...tried.run, records: journal.filter(isDrawnFrom) };
-      await look({ where, run, ask, journal, lab, moves, refused: tried.refused });
+      await visit({ where, run, ask, journal, lab, moves, refused: tried.refused });
     }
   }
 }
 
 /** Plays a scene, and returns a function that looks up the result of `draw` for each step. */
-export async function pictures<T>(source: SceneSource, draw: (lab: Lab, scene: Scene) => T) {
+export async function pictures<T>(source: SceneSource, draw: (lab: ClusterLab, scene: Scene) => T) {
   const scene = sceneOf(source);
   const drawn = new Map<string | null, T>();
-  let lab: Lab | null = null;
+  let lab: ClusterLab | null = null;
   await playScene(scene, {
     onRecord: (each) => void (lab = each),
-    told: ({ id }) => void (lab && drawn.set(id, draw(lab, scene))),
+    onStep: ({ id }) => void (lab && drawn.set(id, draw(lab, scene))),
   });
   return (step: string) => drawn.get(step) as T;
 }

@@ -1,17 +1,17 @@
 // Simulates a seeded user in free play: buttons, faults, typed lines, Undo and reloads, with realistic pauses in between.
 
 import { below, between, newRng, pick, type Rng } from '../../../base/rng.ts';
-import { runOpening } from '../../../lab/first-writes.ts';
-import { startInMemory } from '../../../lab/in-memory.ts';
-import type { Lab } from '../../../lab/lab.ts';
-import { STAGED } from '../../../projections/explanations/actions/offer.ts';
+import { runOpening } from '../../../lab/sample-data/sample-writes.ts';
+import { startInMemory } from '../../../lab/in-memory/in-memory.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
+import { STAGED_ACTIONS } from '../../../projections/explanations/actions/offer.ts';
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
 import { withPds, withZones } from '../../../sim/cluster-config.ts';
 import { PAGE_SETTINGS } from '../../../tikv/config.ts';
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
-import { TRIES } from '../../../ui/actions/table/try-actions.ts';
+import { QUICK_ACTIONS } from '../../../ui/actions/table/try-actions.ts';
 import { click } from './clicks.ts';
-import { pressNext, undoNewest } from './visitor.ts';
+import { pressNext, undoNewest } from './new-user.ts';
 
 /** These console words would mean something else to YAML, to a condition or to a lesson's text. */
 export const ODD_WORDS: readonly string[] = [
@@ -33,7 +33,7 @@ export const ODD_WORDS: readonly string[] = [
   '"\\xff\\xfe"',
 ];
 
-export async function playFreely(seed: number): Promise<Lab> {
+export async function playFreely(seed: number): Promise<ClusterLab> {
   const rng = newRng(seed, 'free play');
   const settings = withZones(
     withPds(PAGE_SETTINGS, pick(rng, [1, 1, 1, 3])),
@@ -59,10 +59,10 @@ function pause(rng: Rng): Micros {
   return roll < 97 ? between(rng, SECOND, 6 * SECOND) : between(rng, 30 * SECOND, 90 * SECOND);
 }
 
-async function doSomething(lab: Lab, rng: Rng): Promise<unknown> {
+async function doSomething(lab: ClusterLab, rng: Rng): Promise<unknown> {
   const roll = below(rng, 100);
-  if (roll < 40) return lab.run(`try ${pick(rng, TRIES)}`);
-  if (roll < 46) return lab.run(`try ${pick(rng, STAGED)}`);
+  if (roll < 40) return lab.run(`try ${pick(rng, QUICK_ACTIONS)}`);
+  if (roll < 46) return lab.run(`try ${pick(rng, STAGED_ACTIONS)}`);
   if (roll < 54) return pressNext(lab);
   if (roll < 62) return lab.run(`try put ${pick(rng, ODD_WORDS)} ${pick(rng, ODD_WORDS)}`);
   if (roll < 67)

@@ -1,11 +1,11 @@
 // Runs a short script in a lab, for tests that compare a run with and without a rule.
 
-import type { Lab } from '../../../lab/lab.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
 import { InvariantMonitor } from '../../../sim/judges/invariant-monitor.ts';
 import { labOf, runAll } from './lab-of.ts';
 import type { SettingChanges } from '../../../tikv/config.ts';
 
-export type { Lab };
+export type { ClusterLab };
 
 /** A console line, or a wait in seconds. */
 export type ScriptStep = string | number;
@@ -15,7 +15,7 @@ export async function labAfter(
   steps: readonly ScriptStep[],
   broken: readonly string[],
   { stores = 3, ...more }: SettingChanges & { readonly stores?: number } = {},
-): Promise<Lab> {
+): Promise<ClusterLab> {
   const settings = {
     'schedule.leader-schedule-limit': 0,
     'schedule.region-schedule-limit': 0,
@@ -34,12 +34,12 @@ export async function labAfter(
 }
 
 /** The Region's members in the order of their stores, such as `1V 2V 4L`. */
-export const membersOf = ({ world }: Lab, region = 1): string =>
+export const membersOf = ({ world }: ClusterLab, region = 1): string =>
   (world.regions[region]?.region.peers ?? [])
     .map(({ storeId, role }) => `${storeId}${role[0]}`)
     .toSorted()
     .join(' ');
 
 /** The names of the invariants that the run has broken. */
-export const problemsOf = (lab: Lab): string[] =>
+export const problemsOf = (lab: ClusterLab): string[] =>
   new InvariantMonitor().observe(lab.journal.since(0)).map(({ name }) => name);

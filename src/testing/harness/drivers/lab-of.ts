@@ -1,8 +1,8 @@
 // Wraps `startInMemory` with the defaults that most tests need, and runs console lines on the resulting lab.
 
-import { replayedLab } from '../../../lab/histories-in-memory.ts';
-import { startInMemory, type InMemory } from '../../../lab/in-memory.ts';
-import type { Lab } from '../../../lab/lab.ts';
+import { replayedLab } from '../../../lab/in-memory/memory-histories.ts';
+import { startInMemory, type InMemory } from '../../../lab/in-memory/in-memory.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
 import type { ClusterConfig } from '../../../sim/cluster-config.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -11,7 +11,7 @@ export const labOf = (
   seed = 7,
   cluster: Partial<ClusterConfig> = {},
   onRecords: InMemory['onRecords'] = () => undefined,
-): Promise<Lab> =>
+): Promise<ClusterLab> =>
   startInMemory({
     seed,
     cluster: { clients: 2, ...cluster },
@@ -20,7 +20,7 @@ export const labOf = (
   });
 
 /** Runs these lines, and throws if one is refused. */
-export async function runAll(lab: Lab, lines: readonly string[]): Promise<void> {
+export async function runAll(lab: ClusterLab, lines: readonly string[]): Promise<void> {
   for (const line of lines) {
     const answer = await lab.run(line);
     if (!answer.ok) throw new Error(`${line}: ${answer.reason}`);
@@ -42,7 +42,7 @@ export async function recorded(
 }
 
 /** Replays the text of a recording to its end. */
-export async function labOfRecording(text: string): Promise<Lab> {
+export async function labOfRecording(text: string): Promise<ClusterLab> {
   const read = readRecording(text);
   if (!read.ok) throw new Error(read.reason);
   return replayedLab(read.recording, { loom: 'test', build: 'test' });

@@ -4,7 +4,7 @@ import { must } from '../../../base/assert.ts';
 import { InvariantMonitor } from '../../../sim/judges/invariant-monitor.ts';
 import { bytesOn } from '../../../tikv/disk.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { Message } from '../../../tikv/node/message.ts';
+import type { NodeMessage } from '../../../tikv/node/message.ts';
 import type { AdminRequest } from '../../../tikv/raftstore/admin-command.ts';
 import { regionStatesOn } from '../../../tikv/raftstore/engines.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
@@ -23,7 +23,7 @@ export const splitAt = (key: string, space: 'raw' | 'txn' = 'raw'): AdminRequest
   keys: [boundOf(space, key)],
 });
 
-export const isOf = (region: RegionId, message: Message): boolean =>
+export const isOf = (region: RegionId, message: NodeMessage): boolean =>
   message.type === 'raft' && message.regionId === region;
 
 export class MergeCluster {

@@ -1,11 +1,11 @@
 // Simulates an external program in tests. It sends individual requests through c2, as a playground would.
 
 import { must } from '../../../base/assert.ts';
-import { startInMemory } from '../../../lab/in-memory.ts';
-import type { Lab } from '../../../lab/lab.ts';
+import { startInMemory } from '../../../lab/in-memory/in-memory.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
 import { rpcName } from '../../../projections/topics/network/rpc-name.ts';
-import { leaderOf } from '../../../projections/topics/cluster/questions.ts';
-import type { Exchange } from '../../../projections/state/program.ts';
+import { leaderOf } from '../../../projections/topics/cluster/selectors.ts';
+import type { ProgramRpc } from '../../../projections/state/program.ts';
 import type { ClusterConfig } from '../../../sim/cluster-config.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { OutsideMessage } from '../../../tikv/client/outside.ts';
@@ -15,10 +15,10 @@ import type { RawRequest, RequestContext } from '../../../tikv/raftstore/message
 import type { PrewriteRequest, TxnRequest } from '../../../tikv/txn/request.ts';
 
 export class OutsideProgram {
-  readonly lab: Lab;
+  readonly lab: ClusterLab;
   readonly records: readonly JournalRecord[];
 
-  private constructor(lab: Lab, records: readonly JournalRecord[]) {
+  private constructor(lab: ClusterLab, records: readonly JournalRecord[]) {
     this.lab = lab;
     this.records = records;
   }
@@ -70,7 +70,7 @@ export class OutsideProgram {
     to: NodeId,
     request: RawRequest | TxnRequest,
     read?: RequestContext['read'],
-  ): Promise<Exchange> {
+  ): Promise<ProgramRpc> {
     await this.send(to, request, read);
     return this.#answer();
   }
@@ -96,9 +96,9 @@ export class OutsideProgram {
     if (!given.ok) throw new Error(given.reason);
   }
 
-  async #answer(): Promise<Exchange> {
+  async #answer(): Promise<ProgramRpc> {
     const { conductor, world } = this.lab;
-    const newest = (): Exchange => must(world.program, 'a request').newest;
+    const newest = (): ProgramRpc => must(world.program, 'a request').newest;
     await conductor.advance(conductor.now + 60_000_000, () => newest().endedAt !== null);
     return newest();
   }

@@ -1,7 +1,7 @@
 // Generates temporary overloads from a seed, and measures the cluster's throughput afterward.
 
 import { newRng, pick } from '../../../base/rng.ts';
-import { startInMemory } from '../../../lab/in-memory.ts';
+import { startInMemory } from '../../../lab/in-memory/in-memory.ts';
 import { TRAFFIC_CLUSTER } from '../../../projections/topics/traffic/traffic-cluster.ts';
 import type { SettingChanges } from '../../../tikv/config.ts';
 import { runAll } from './lab-of.ts';

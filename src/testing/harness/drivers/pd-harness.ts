@@ -26,7 +26,7 @@ import { peerOn, type Peer, type Region } from '../../../tikv/raftstore/region.t
 const SECOND = 1_000_000;
 
 /** A Region as its leader knows it. */
-interface HandRegion {
+interface FakeRegion {
   region: Region;
   leader: Peer;
   term: number;
@@ -48,7 +48,7 @@ export class PdHarness {
   readonly settings: { -readonly [Name in keyof Settings]: Settings[Name] };
   readonly events: PdEvent[] = [];
   readonly stores = new Map<StoreId, HandStore>();
-  readonly regions = new Map<RegionId, HandRegion>();
+  readonly regions = new Map<RegionId, FakeRegion>();
   /** Rules that are switched off. */
   readonly broken: { rules: readonly string[] } = { rules: [] };
   /** While this is false, PD's orders are collected but not executed. */
@@ -198,7 +198,7 @@ export class PdHarness {
 
   #alive = (peer: Peer): boolean => this.stores.get(peer.storeId)?.alive === true;
 
-  #beatOf(hand: HandRegion): void {
+  #beatOf(hand: FakeRegion): void {
     const voters = hand.region.peers.filter(({ role }) => role !== 'Learner');
     const living = voters.filter(this.#alive);
     if (living.length * 2 <= voters.length) return;

@@ -14,10 +14,10 @@ import type {
   Message,
   MessageType,
   ReadState,
-  Snapshot,
+  RaftSnapshot,
 } from '../../../tikv/raft/message.ts';
 import { newRawNode, type RawNode } from '../../../tikv/raft/raw-node.ts';
-import type { Progress } from '../../../tikv/raft/status.ts';
+import type { ProgressInfo } from '../../../tikv/raft/status.ts';
 import { newMemStorage, type MemStorage } from '../../../tikv/raft/storage.ts';
 
 export interface BenchOptions extends Partial<Omit<Config, 'id'>> {
@@ -31,7 +31,7 @@ export interface BenchOptions extends Partial<Omit<Config, 'id'>> {
   readonly term?: number;
   readonly vote?: number;
   readonly commit?: number;
-  readonly snapshot?: Snapshot;
+  readonly snapshot?: RaftSnapshot;
 }
 
 export const conf = (voters: readonly number[], rest: Partial<ConfState> = {}): ConfState => ({
@@ -59,7 +59,7 @@ export const snapshotAt = (
   term: number,
   voters: readonly number[],
   rest: Partial<ConfState> = {},
-): Snapshot => ({ data: '', metadata: { confState: conf(voters, rest), index, term } });
+): RaftSnapshot => ({ data: '', metadata: { confState: conf(voters, rest), index, term } });
 
 export const message = (msgType: MessageType, fields: Partial<Message>): Message => ({
   msgType,
@@ -74,7 +74,7 @@ export const message = (msgType: MessageType, fields: Partial<Message>): Message
 });
 
 /** Returns the kind of `RaftError` that `act` throws, or 'ok'. Other errors propagate. */
-export function outcome(act: () => void): RaftErrorKind | 'ok' {
+export function raftResult(act: () => void): RaftErrorKind | 'ok' {
   try {
     act();
     return 'ok';
@@ -175,7 +175,7 @@ export class BenchNode {
     return this.applied.filter((e) => !isConfChange(e) && e.data !== '').map((e) => e.data);
   }
 
-  progress(id: number): Progress {
+  progress(id: number): ProgressInfo {
     const progress = this.raw.status().progress.get(id);
     if (progress === undefined) throw new Error(`${this.id} knows no progress of ${id}`);
     return progress;
@@ -306,7 +306,7 @@ export class Bench {
       const target = this.nodes.get(next.to);
       if (target === undefined || this.#isLost(next)) continue;
       this.delivered.push(next);
-      outcome(() => target.raw.step(deepFreeze(next)));
+      raftResult(() => target.raw.step(deepFreeze(next)));
       queue.push(...target.handle());
     }
   }

@@ -3,7 +3,7 @@
 
 import { below, between, newRng } from '../../../base/rng.ts';
 import { Conductor } from '../../../sim/conductor.ts';
-import { justAfter } from '../../../sim/key.ts';
+import { justAfter } from '../../../sim/input-key.ts';
 import { memoryHosts, type MemoryHostsOptions } from '../../../sim/memory-hosts.ts';
 import type { Recording, TimedCommand } from '../../../sim/recording.ts';
 

@@ -1,7 +1,7 @@
 // Saves a run with transactions as a lesson, and returns what its author and its class would see.
 
 import { expect } from 'vitest';
-import type { Lab } from '../../../lab/lab.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
 import { mainText } from '../../../language/authored.ts';
 import { stepsTable } from '../../../projections/pictures/steps/steps-table.ts';
 import { stepsText } from '../../../projections/pictures/steps/steps-text.ts';
@@ -9,7 +9,7 @@ import { checkScene } from '../../../scenes/check-scene.ts';
 import { sceneFromRun, type LessonOptions } from '../../../scenes/from-run/scene-from-run.ts';
 import { playScene } from '../../../scenes/play-scene.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
-import { readSceneText, writeSceneText } from '../../../scenes/scene-text.ts';
+import { readSceneText, writeSceneText } from '../../../scenes/scene-yaml.ts';
 import { stepWords } from '../../../scenes/scene-words.ts';
 
 interface SavedLesson {
@@ -21,12 +21,12 @@ interface SavedLesson {
   readonly table: string;
 }
 
-export const tableOf = ({ world, conductor }: Lab): string =>
+export const tableOf = ({ world, conductor }: ClusterLab): string =>
   stepsText(stepsTable(world, conductor.now));
 
 /** Fails unless the lesson has no warnings, survives as YAML, and passes `loom check`. */
 export async function savedLesson(
-  run: Lab,
+  run: ClusterLab,
   options: Partial<LessonOptions> = {},
 ): Promise<SavedLesson> {
   const made = await sceneFromRun(run.conductor.recording(), { id: 'mine', ...options });

@@ -70,7 +70,7 @@ function namesKnown(earlier: readonly ScheduleStep[], keys: readonly Bytes[]): s
 }
 
 function schedules(of: Ingredients): fc.Arbitrary<Schedule> {
-  const wish = fc.record({
+  const request = fc.record({
     who: choice,
     kind: choice,
     key: choice,
@@ -79,9 +79,9 @@ function schedules(of: Ingredients): fc.Arbitrary<Schedule> {
     value: of.value,
   });
   const start = fc.array(fc.option(of.value, { freq: 3 }), { minLength: 6, maxLength: 6 });
-  const wishes = fc.array(wish, { ...of.steps, size: 'max' });
+  const requests = fc.array(request, { ...of.steps, size: 'max' });
   return fc
-    .tuple(of.keys, of.txns, start, wishes, choice)
+    .tuple(of.keys, of.txns, start, requests, choice)
     .map(([keys, txns, values, all, last]) => {
       const given = keys.flatMap((key, i) =>
         values[i] === null ? [] : [[key, values[i]!] as const],

@@ -1,16 +1,16 @@
 // Runs transaction steps on a cluster with two accounts, and returns the narration once each step has settled.
 
-import type { Lab } from '../../../lab/lab.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
-import { LONGEST_HEADLINE } from '../../../projections/explanations/narrator/news.ts';
+import { LONGEST_HEADLINE } from '../../../projections/explanations/narrator/activity-narration.ts';
 import type { Mode, StepKind, StepMark } from '../../../sim/mark.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
 import { NarrationOracle } from '../oracles/narration-oracle.ts';
 import { labOf, runAll } from './lab-of.ts';
-import { isSettled } from '../../../projections/topics/clients/standing.ts';
+import { isSettled } from '../../../projections/topics/clients/client-status.ts';
 
 export interface Stepper {
-  readonly lab: Lab;
+  readonly lab: ClusterLab;
   /** Runs console lines, which are separated by semicolons, and lets each take effect. */
   readonly say: (lines: string) => Promise<string>;
   /** A is c1's transaction, and B is c2's. */
@@ -38,11 +38,13 @@ export async function stepper(): Promise<Stepper> {
   ]);
   const rest = async (): Promise<string> => {
     for (const end = lab.conductor.now + 800_000; ; await lab.pass(10_000)) {
-      const told = narrate(lab.world, lab.conductor.now);
-      const problems = oracle.check(told, lab.conductor.now);
-      if (told.what.length > LONGEST_HEADLINE) problems.push(`“${told.what}” is too long`);
+      const narration = narrate(lab.world, lab.conductor.now);
+      const problems = oracle.check(narration, lab.conductor.now);
+      if (narration.what.length > LONGEST_HEADLINE)
+        problems.push(`“${narration.what}” is too long`);
       if (problems.length > 0) throw new Error(problems.join('\n'));
-      if (isSettled(lab.world) || lab.conductor.now >= end) return `${told.what} / ${told.then}`;
+      if (isSettled(lab.world) || lab.conductor.now >= end)
+        return `${narration.what} / ${narration.then}`;
     }
   };
   return {

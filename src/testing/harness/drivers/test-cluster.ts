@@ -13,7 +13,7 @@ import type { ClientOutcome, ClientRequest } from '../../../tikv/client/request.
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { createNode, type NodeOptions } from '../../../tikv/node/create-node.ts';
 import type { TikvEvent } from '../../../tikv/node/event.ts';
-import type { Message } from '../../../tikv/node/message.ts';
+import type { NodeMessage } from '../../../tikv/node/message.ts';
 import type { DiskImage, Node, NodeInput } from '../../../tikv/node/node.ts';
 import type { PdCommand } from '../../../tikv/pd/command.ts';
 import type { AdminRequest } from '../../../tikv/raftstore/admin-command.ts';
@@ -39,15 +39,15 @@ const EVEN = {
 } as const;
 
 export class TestCluster {
-  readonly told: { readonly node: NodeId; readonly event: TikvEvent }[] = [];
+  readonly emitted: { readonly node: NodeId; readonly event: TikvEvent }[] = [];
   /** Messages that match are dropped. */
-  lose: (from: NodeId, to: NodeId, message: Message) => boolean = () => false;
+  lose: (from: NodeId, to: NodeId, message: NodeMessage) => boolean = () => false;
   /** Messages that match are held until they are released. */
-  holdBack: (from: NodeId, to: NodeId, message: Message) => boolean = () => false;
+  holdBack: (from: NodeId, to: NodeId, message: NodeMessage) => boolean = () => false;
   /** Called for every node event. */
   listen: (node: NodeId, event: TikvEvent) => void = () => undefined;
   /** Called for every message that is sent. */
-  watch: (from: NodeId, to: NodeId, message: Message) => void = () => undefined;
+  watch: (from: NodeId, to: NodeId, message: NodeMessage) => void = () => undefined;
   readonly #hosts = memoryHosts({ create: (options) => this.#create(options) });
   #conductor!: Conductor;
   #doomed: RecordId[] = [];
@@ -94,7 +94,7 @@ export class TestCluster {
         if (this.lose(from, to, message)) this.#doomed.push(id);
         else if (this.holdBack(from, to, message)) this.#toHold.push(id);
       } else if (id.node !== 'world') {
-        this.told.push({ node: id.node, event: event as TikvEvent });
+        this.emitted.push({ node: id.node, event: event as TikvEvent });
         this.listen(id.node, event as TikvEvent);
       }
     }
@@ -226,7 +226,7 @@ export class TestCluster {
   /** The live store that leads the newest term. */
   leader(): NodeId | null {
     const terms = new Map<NodeId, number>();
-    for (const { node, event } of this.told) {
+    for (const { node, event } of this.emitted) {
       if (event.type === 'raft/became-leader') terms.set(node, event.term);
       if (event.type === 'raft/became-follower') terms.delete(node);
     }
@@ -258,7 +258,7 @@ export class TestCluster {
     node: NodeId | null,
     type: T,
   ): Extract<TikvEvent, { type: T }>[] {
-    return this.told
+    return this.emitted
       .filter((told) => (node === null || told.node === node) && told.event.type === type)
       .map((told) => told.event as Extract<TikvEvent, { type: T }>);
   }

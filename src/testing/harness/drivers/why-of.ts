@@ -1,12 +1,12 @@
 // Test helpers that ask a lab a `why` question and extract part of the answer.
 
-import type { Lab } from '../../../lab/lab.ts';
-import { reasonSentence } from '../../../projections/explanations/why/answer/brief.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
+import { reasonSentence } from '../../../projections/explanations/why/answer/summary.ts';
 import type { WhyAnswer } from '../../../projections/explanations/why/why.ts';
 
 export const plainSpaces = (text: string): string => text.replaceAll('\u00a0', ' ');
 
-export async function whyOf(lab: Lab, line: string): Promise<WhyAnswer & { text: string }> {
+export async function whyOf(lab: ClusterLab, line: string): Promise<WhyAnswer & { text: string }> {
   const answer = await lab.run(line);
   if (!answer.ok || answer.kind !== 'text' || answer.look?.type !== 'why')
     throw new Error(JSON.stringify(answer));
@@ -14,7 +14,7 @@ export async function whyOf(lab: Lab, line: string): Promise<WhyAnswer & { text:
 }
 
 /** Returns the details that the console prints below the summary sentence. */
-export async function detailsOf(lab: Lab, line: string): Promise<string> {
+export async function detailsOf(lab: ClusterLab, line: string): Promise<string> {
   const { brief, reasons, text } = await whyOf(lab, line);
   const lead = reasonSentence(brief.reason);
   return plainSpaces(lead === reasons[0]?.sentence ? text : text.replace(`${lead}\n`, ''));

@@ -2,10 +2,10 @@
 // several.
 
 import { below, between, newRng, pick, type Rng } from '../../../base/rng.ts';
-import type { Lab } from '../../../lab/lab.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
 import type { WhySubject } from '../../../projections/explanations/why/answer/subject.ts';
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
-import type { EventOf } from '../oracles/journal-facts.ts';
+import type { JournalEventOf } from '../oracles/journal-facts.ts';
 import { labOf } from './lab-of.ts';
 
 /** `eve` exists in both key spaces. */
@@ -31,10 +31,10 @@ interface Draw {
 }
 
 /** Three different clients, two different transactional keys, and the leader and another store of one Region. */
-type Cast = Readonly<
+type Actors = Readonly<
   Record<'a' | 'b' | 'c' | 'x' | 'y' | 'leader' | 'other' | 'third' | 'region', string>
 >;
-type Lines = (draw: Draw, cast: Cast) => string[];
+type Lines = (draw: Draw, actors: Actors) => string[];
 
 const by = (client: string, ...lines: string[]): string[] =>
   lines.map((line) => (line.startsWith('wait ') ? line : `${client}: ${line}`));
@@ -282,11 +282,11 @@ function shuffled(rng: Rng, list: readonly string[]): string[] {
   return list.flatMap(() => rest.splice(below(rng, rest.length), 1));
 }
 
-const valueOf = (lab: Lab, expression: string): unknown =>
+const valueOf = (lab: ClusterLab, expression: string): unknown =>
   (lab.evaluate(expression) as { value?: unknown }).value;
 
 interface WhyRun {
-  readonly lab: Lab;
+  readonly lab: ClusterLab;
   /** The complete journal so far. */
   readonly records: readonly JournalRecord[];
   /** The lines that were accepted so far, as a script. */
@@ -322,7 +322,7 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
     region: () => `r${pick(rng, Object.keys(lab.world.regions))}`,
     wait: (from, to) => `wait ${between(rng, from + 1, to)}ms`,
   };
-  const cast = (): Cast => {
+  const actors = (): Actors => {
     const [a = '', b = '', c = ''] = shuffled(rng, ['c1', 'c2', 'c3']);
     const [x = '', y = ''] = shuffled(rng, TXN_KEYS);
     const region = draw.region();
@@ -351,16 +351,16 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
   const repairs = new Map<number, string[]>();
   for (let round = 0; round < ROUNDS; round++) {
     await give(repairs.get(round) ?? []);
-    if (below(rng, 3) === 0) await give([...pick(rng, CHANGES)(draw, cast()), draw.wait(0, 300)]);
+    if (below(rng, 3) === 0) await give([...pick(rng, CHANGES)(draw, actors()), draw.wait(0, 300)]);
     const isStruck = seed % 2 === 1 && round % 4 === 1;
     const usual = isStale && below(rng, 3) === 0 ? [staleFault] : FAULTS;
     const faults = hasRoles && below(rng, 2) === 0 ? ROLE_FAULTS : usual;
-    const fault = isStruck ? pick(rng, faults)(draw, cast()) : [];
+    const fault = isStruck ? pick(rng, faults)(draw, actors()) : [];
     const due = round + between(rng, 1, 5);
     repairs.set(due, [...(repairs.get(due) ?? []), ...fault.splice(-1)]);
-    const requests = [...pick(rng, REQUESTS)(draw, cast()), draw.wait(0, 300)];
-    if (isStale) await give([...staleRead(draw, cast()), ...staleRead(draw, cast())]);
-    if (hasRoles) await give(replicaRead(draw, cast()));
+    const requests = [...pick(rng, REQUESTS)(draw, actors()), draw.wait(0, 300)];
+    if (isStale) await give([...staleRead(draw, actors()), ...staleRead(draw, actors())]);
+    if (hasRoles) await give(replicaRead(draw, actors()));
     await give(draw.of([...fault, ...requests], [...requests, ...fault]));
     if (round % 4 === 2) yield { lab, records, script, isOver: false };
     await give([draw.wait(200, 1500)]);
@@ -370,9 +370,11 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
 }
 
 /** Every key, Region and node, the newest entries and votes, and the operations and transactions that had not ended by `since`, each with its console line. */
-export function subjectsOf({ journal, world }: Lab, since: number): [string, WhySubject][] {
+export function subjectsOf({ journal, world }: ClusterLab, since: number): [string, WhySubject][] {
   const all = <Type extends LoomEvent['type']>(type: Type, until = Infinity) =>
-    journal.ofType(type).flatMap(({ at, event }) => (at < until ? [event as EventOf<Type>] : []));
+    journal
+      .ofType(type)
+      .flatMap(({ at, event }) => (at < until ? [event as JournalEventOf<Type>] : []));
   const endedOps = new Set(all('client/op-ended', since).map(({ op }) => op));
   const endedTxns = new Set(all('client/txn-ended', since).map(({ startTs }) => startTs));
   const ops = all('client/op-started').filter(({ op }) => !endedOps.has(op));
@@ -381,7 +383,7 @@ export function subjectsOf({ journal, world }: Lab, since: number): [string, Why
   const votes = journal
     .ofType('raft/voted')
     .slice(-2)
-    .map(({ id, event }) => ({ ...(event as EventOf<'raft/voted'>), id }));
+    .map(({ id, event }) => ({ ...(event as JournalEventOf<'raft/voted'>), id }));
   const each = <T>(list: readonly T[], ask: (one: T) => [string, WhySubject]) => list.map(ask);
   const regions = Object.keys(world.regions).map(Number);
   const nodes = (kind: string) => Object.keys(world.nodes).filter((id) => id.startsWith(kind));

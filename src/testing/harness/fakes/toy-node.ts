@@ -5,7 +5,7 @@ import { below, between, type Rng } from '../../../base/rng.ts';
 import { digestOf } from '../../../base/hash.ts';
 import { clonePlain, type Plain } from '../../../base/plain.ts';
 import type { createNode } from '../../../tikv/node/create-node.ts';
-import type { Message } from '../../../tikv/node/message.ts';
+import type { NodeMessage } from '../../../tikv/node/message.ts';
 import type {
   DiskWrite,
   Node,
@@ -24,7 +24,7 @@ interface ToyState {
 
 const PEERS = ['s1', 's2', 's3', 'pd1', 'c1'];
 
-const toyMessage = (id: number): Message => ({
+const toyMessage = (id: number): NodeMessage => ({
   type: 'pd-request',
   id,
   call: { type: 'alloc-id' },
@@ -41,7 +41,7 @@ export const createToyNode: typeof createNode = ({ id, streams, incarnation, sav
     step(input: NodeInput): NodeOutput {
       state.digest = digestOf([state.digest, input as unknown as Plain]);
       const timers: TimerRequest[] = [];
-      const messages: { to: string; message: Message }[] = [];
+      const messages: { to: string; message: NodeMessage }[] = [];
       const writes: DiskWrite[] = [];
       const events: TikvEvent[] = [];
       if (input.type === 'boot' || input.type === 'timer') {

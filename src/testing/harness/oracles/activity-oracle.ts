@@ -3,21 +3,21 @@
 
 import type { Command } from '../../../sim/command.ts';
 import {
-  asks,
-  count,
+  matchesRequest,
+  parseCount,
   node,
   nodes,
   plain,
   storesIn,
   verdict,
-  type Check,
+  type SentenceCheck,
   type Claims,
-} from './guide-oracle.ts';
-import { isOfLoad, type JournalFacts, type Seen } from './journal-facts.ts';
+} from './sentence-oracle.ts';
+import { isOfLoad, type JournalFacts, type SeenEvent } from './journal-facts.ts';
 import type { LoomEvent } from '../../../sim/record.ts';
 
 /** True if some event at this instant is the newest of its chapter, and the chapter's events pass. */
-function merged<T extends Seen<unknown>>(
+function merged<T extends SeenEvent<unknown>>(
   events: readonly T[],
   at: number,
   pass: (all: T[]) => boolean,
@@ -46,7 +46,7 @@ const VERBS: Readonly<Record<string, string>> = {
 };
 
 const toPd =
-  (type: string): Check =>
+  (type: string): SentenceCheck =>
   (f, [who], at) =>
     given(
       f,
@@ -58,7 +58,7 @@ const toPd =
     );
 
 const ended =
-  (status: string): Check =>
+  (status: string): SentenceCheck =>
   (f, [who, what = ''], at) =>
     f.all('client/op-ended').some(({ event: { op, outcome }, ...each }) => {
       if (each.at !== at || each.node !== who || outcome.status !== status) return false;
@@ -74,7 +74,7 @@ const ended =
         !result.balances.every(([key, value]) => what.includes(`${key} = ${value}`))
       )
         return false;
-      return asks(f.requests.get(op), what);
+      return matchesRequest(f.requests.get(op), what);
     });
 
 const winsUntil = (facts: JournalFacts, at: number) => {
@@ -90,20 +90,20 @@ const movesOf = (facts: JournalFacts, replicas: boolean) =>
   });
 
 const moved =
-  (id = '', from = '', to = ''): Check =>
+  (id = '', from = '', to = ''): SentenceCheck =>
   (f, _, at) =>
     merged(
       movesOf(f, true),
       at,
       ([only, more]) =>
         more === undefined &&
-        only?.plan.regionId === count(id) &&
+        only?.plan.regionId === parseCount(id) &&
         `${storesIn(only.plan, 'RemovePeer').join()} ${storesIn(only.plan, 'AddLearner').join()}` ===
           `${nodes(from).join()} ${nodes(to).join()}`,
     );
 
 const became =
-  (state: string): Check =>
+  (state: string): SentenceCheck =>
   (f, [who], at) =>
     f
       .all('pd/store-changed')
@@ -171,8 +171,8 @@ const PAST: Claims = [
         f.all('client/op-ended').filter((each) => each.node === who && isOfLoad(each.event.op)),
         at,
         (ops) =>
-          ops.length === count(all) &&
-          ops.filter(({ event }) => event.outcome.status !== 'ok').length === count(failed),
+          ops.length === parseCount(all) &&
+          ops.filter(({ event }) => event.outcome.status !== 'ok').length === parseCount(failed),
       ),
   ],
   [/^(c\d) could not (.+)\.$/, ended('failed')],
@@ -182,7 +182,7 @@ const PAST: Claims = [
     /^(S\d+) was elected leader in term (\d+)\.$/,
     (f, [who, term], at) =>
       winsUntil(f, at).some(
-        (won) => won.at === at && won.node === node(who) && won.event.term === count(term),
+        (won) => won.at === at && won.node === node(who) && won.event.term === parseCount(term),
       ),
   ],
   [
@@ -235,7 +235,7 @@ const PAST: Claims = [
     /^(S\d+) took over Region (\d+)\.$/,
     (f, [who, id], at) =>
       winsUntil(f, at).some(
-        (won) => won.at === at && won.node === node(who) && won.event.region === count(id),
+        (won) => won.at === at && won.node === node(who) && won.event.region === parseCount(id),
       ),
   ],
   [
@@ -244,14 +244,14 @@ const PAST: Claims = [
       const wins = winsUntil(f, at).filter((won) => nodes(who).includes(won.node));
       return (
         new Set(wins.map((won) => won.node)).size === nodes(who).length &&
-        new Set(wins.map(({ event }) => event.region)).size >= count(many)
+        new Set(wins.map(({ event }) => event.region)).size >= parseCount(many)
       );
     },
   ],
   [
     /^Region (\d+) split at /,
     (f, [id], at) =>
-      merged(f.splits, at, (all) => all.length === 1 && all[0]?.region === count(id)),
+      merged(f.splits, at, (all) => all.length === 1 && all[0]?.region === parseCount(id)),
   ],
   [
     /^(\d+) Regions? split into (\d+)\.$/,
@@ -259,7 +259,7 @@ const PAST: Claims = [
       merged(
         f.splits,
         at,
-        (all) => all[0]?.before === count(before) && all.at(-1)?.after === count(after),
+        (all) => all[0]?.before === parseCount(before) && all.at(-1)?.after === parseCount(after),
       ),
   ],
   [
@@ -267,11 +267,11 @@ const PAST: Claims = [
     (f, [many = '1', left, source, target], at) =>
       merged(f.merges, at, (all) => {
         const newest = all.at(-1);
-        const isLeft = left === undefined || newest?.after === count(left);
+        const isLeft = left === undefined || newest?.after === parseCount(left);
         const isNamed =
           source === undefined ||
-          (newest?.source === count(source) && newest.region === count(target));
-        return all.length === count(many) && isLeft && isNamed;
+          (newest?.source === parseCount(source) && newest.region === parseCount(target));
+        return all.length === parseCount(many) && isLeft && isNamed;
       }),
   ],
   [
@@ -279,7 +279,7 @@ const PAST: Claims = [
     (f, [id], at) =>
       f
         .all('raftstore/merge-rolled-back')
-        .some((each) => each.at === at && each.event.region === count(id)),
+        .some((each) => each.at === at && each.event.region === parseCount(id)),
   ],
   [
     /^PD moved Region (\d+) from (.+) to (.+)\.$/,
@@ -289,7 +289,7 @@ const PAST: Claims = [
   [/^PD removed Region (\d+) from (.+)\.$/, (f, [id, from], at) => moved(id, from)(f, [], at)],
   [
     /^PD made (\d+) changes to replicas\.$/,
-    (f, [many], at) => merged(movesOf(f, true), at, (all) => all.length === count(many)),
+    (f, [many], at) => merged(movesOf(f, true), at, (all) => all.length === parseCount(many)),
   ],
   [
     /^Each store now has (\d+) replicas?\.$/,
@@ -297,12 +297,12 @@ const PAST: Claims = [
       merged(
         movesOf(f, true),
         at,
-        (all) => all.at(-1)?.counts.every((held) => held === count(each)) === true,
+        (all) => all.at(-1)?.counts.every((held) => held === parseCount(each)) === true,
       ),
   ],
   [
     /^PD moved (\d+) leaders\.$/,
-    (f, [many], at) => merged(movesOf(f, false), at, (all) => all.length === count(many)),
+    (f, [many], at) => merged(movesOf(f, false), at, (all) => all.length === parseCount(many)),
   ],
   [
     /^PD gave Region (\d+) a new leader\.$/,
@@ -310,7 +310,7 @@ const PAST: Claims = [
       merged(
         movesOf(f, false),
         at,
-        (all) => all.length === 1 && all[0]?.plan.regionId === count(id),
+        (all) => all.length === 1 && all[0]?.plan.regionId === parseCount(id),
       ),
   ],
 ];

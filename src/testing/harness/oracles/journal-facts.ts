@@ -4,9 +4,9 @@ import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import type { OperatorPlan } from '../../../tikv/pd/operator-types.ts';
 import type { Region } from '../../../tikv/raftstore/region.ts';
 
-export type EventOf<Type> = Extract<LoomEvent, { readonly type: Type }>;
+export type JournalEventOf<Type> = Extract<LoomEvent, { readonly type: Type }>;
 
-export interface Seen<Event = LoomEvent> {
+export interface SeenEvent<Event = LoomEvent> {
   readonly at: number;
   readonly node: string;
   readonly event: Event;
@@ -23,25 +23,25 @@ export class JournalFacts {
   readonly roles = new Map<string, { role: string; term: number }>();
   readonly operators = new Map<number, OperatorPlan>();
   readonly plans = new Map<number, OperatorPlan>();
-  readonly open = new Map<number, Seen<EventOf<'client/op-started'>>>();
-  readonly requests = new Map<number, EventOf<'client/op-started'>['request']>();
+  readonly open = new Map<number, SeenEvent<JournalEventOf<'client/op-started'>>>();
+  readonly requests = new Map<number, JournalEventOf<'client/op-started'>['request']>();
   /** The stores that cannot persist entries. */
   readonly badDisks = new Set<string>();
   readonly loads = new Set<string>();
   readonly storeStates = new Map<string, string>();
   /** Each merge and split is listed once, with the resulting number of Regions. */
-  readonly merges: (Seen<unknown> & { region: number; source: number; after: number })[] = [];
-  readonly splits: (Seen & { region: number; before: number; after: number })[] = [];
+  readonly merges: (SeenEvent<unknown> & { region: number; source: number; after: number })[] = [];
+  readonly splits: (SeenEvent & { region: number; before: number; after: number })[] = [];
   /** Each finished operator, with the replicas on each store at that moment. */
-  readonly moves: (Seen & { plan: OperatorPlan; counts: number[] })[] = [];
+  readonly moves: (SeenEvent & { plan: OperatorPlan; counts: number[] })[] = [];
   /** The member of a PD group that was elected last, until it steps down or dies. */
   #elected: string | null = null;
   readonly #cut = new Set<string>();
-  readonly #seen = new Map<string, Seen[]>();
+  readonly #seen = new Map<string, SeenEvent[]>();
   #chapter = 0;
 
-  all<Type extends LoomEvent['type']>(type: Type): readonly Seen<EventOf<Type>>[] {
-    return (this.#seen.get(type) ?? []) as Seen<EventOf<Type>>[];
+  all<Type extends LoomEvent['type']>(type: Type): readonly SeenEvent<JournalEventOf<Type>>[] {
+    return (this.#seen.get(type) ?? []) as SeenEvent<JournalEventOf<Type>>[];
   }
 
   /** The member that serves as PD now, or null. */
@@ -111,7 +111,7 @@ export class JournalFacts {
       if (state === 'Down') this.storeStates.set(node, 'Disconnected');
   }
 
-  #takeRegions(seen: Seen): void {
+  #takeRegions(seen: SeenEvent): void {
     const { node, event } = seen;
     if (event.type === 'raftstore/peer-started') this.#learn(event.region);
     if (event.type === 'raftstore/region-changed') this.#learn(event.to);
@@ -143,7 +143,7 @@ export class JournalFacts {
     if (known === undefined || age(region) > age(known)) this.regions.set(region.id, region);
   }
 
-  #takeWork(seen: Seen): void {
+  #takeWork(seen: SeenEvent): void {
     const { node, event } = seen;
     if (event.type === 'client/op-started' && !isOfLoad(event.op)) {
       this.open.set(event.op, { ...seen, event });

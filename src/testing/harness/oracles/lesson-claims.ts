@@ -2,8 +2,8 @@
 // meaning.
 
 import type { Scene } from '../../../scenes/scene-format.ts';
-import { versionsNow } from '../../../projections/topics/transactions/key-home.ts';
-import { isAlive, leadersOf, replicasOf } from '../../../projections/topics/cluster/questions.ts';
+import { versionsNow } from '../../../projections/topics/transactions/key-lookup.ts';
+import { isAlive, leadersOf, replicasOf } from '../../../projections/topics/cluster/selectors.ts';
 import { newestValue } from '../../../projections/state/mvcc.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';

@@ -1,6 +1,10 @@
 // Verifies the narrator's claims against the journal. It imports only types from `projections`.
 
-import type { Claim, KeyStage, Told } from '../../../projections/explanations/narrator/told.ts';
+import type {
+  Claim,
+  KeyStage,
+  Narration,
+} from '../../../projections/explanations/narrator/narration.ts';
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import { encodeKey } from '../../../tikv/mvcc/key.ts';
 import { regionHolds } from '../../../tikv/raftstore/region.ts';
@@ -287,7 +291,7 @@ function holds(facts: Evidence, claim: Claim, now: number): boolean {
 }
 
 /** Some kinds of headline imply more than their individual claims do. */
-function fitsKind(facts: Evidence, { kind, claims }: Told): boolean {
+function fitsKind(facts: Evidence, { kind, claims }: Narration): boolean {
   const stages = claims.flatMap((claim) => (claim.type === 'key' ? claim.is : []));
   const isDecided = claims.some((claim) => claim.type === 'txn' && claim.is === 'committed');
   if (facts.stopped().length > 0) return ['stopped', 'forced', 'broken'].includes(kind);
@@ -314,7 +318,7 @@ export class NarrationOracle {
   }
 
   /** Lists the problems in a narration, given the records so far. */
-  check(narration: Told, at: number): string[] {
+  check(narration: Narration, at: number): string[] {
     const { what, kind, claims } = narration;
     const problems = claims
       .filter((claim) => !holds(this.#facts, claim, at))

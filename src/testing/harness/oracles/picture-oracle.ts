@@ -1,16 +1,16 @@
 // Replays a recording, and at random moments compares every card and tile of the cluster's picture with that store's engine.
 
 import type { Bytes } from '../../../base/bytes.ts';
-import { luck, newRng } from '../../../base/rng.ts';
+import { chance, newRng } from '../../../base/rng.ts';
 import { foldRecord } from '../../../projections/fold/fold.ts';
 import { worldOnDisks } from '../../../projections/fold/world-on-disks.ts';
-import { openRowsOf, type Tile } from '../../../projections/pictures/cluster/cards.ts';
-import type { HeldKey } from '../../../projections/pictures/cluster/parts.ts';
+import { openRowsOf, type TileModel } from '../../../projections/pictures/cluster/cards.ts';
+import type { ReplicaKey } from '../../../projections/pictures/cluster/parts.ts';
 import {
   isListComplete,
   lockedRegions,
 } from '../../../projections/pictures/cluster/replica-keys.ts';
-import { tableOf, type Row } from '../../../projections/pictures/cluster/rows.ts';
+import { replicaTableOf, type RangeRow } from '../../../projections/pictures/cluster/rows.ts';
 import { keepWorld } from '../../../projections/state/copy-on-write.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -23,9 +23,9 @@ import { createNode } from '../../../tikv/node/create-node.ts';
 import type { Node } from '../../../tikv/node/node.ts';
 import { covers } from '../../../tikv/raftstore/merge.ts';
 import { regionsOverlap, type Bounds } from '../../../tikv/raftstore/region.ts';
-import { truthOf, type TrueReplica, type TrueStore } from './engine-truth.ts';
+import { engineStateOf, type EngineReplicaState, type EngineStoreState } from './engine-state.ts';
 
-export interface Comparison {
+export interface PictureComparison {
   readonly faults: string[];
   /** How many items of each kind were compared or skipped. Tiles are counted by state. */
   readonly counts: Record<string, number>;
@@ -37,8 +37,8 @@ const HARD = /killed|peer-started|installed|split$|merged|destroyed|truncated|ra
 export async function comparePicture(
   recording: Recording,
   perMillion = 40_000,
-): Promise<Comparison> {
-  const result: Comparison = { faults: [], counts: {} };
+): Promise<PictureComparison> {
+  const result: PictureComparison = { faults: [], counts: {} };
   const rng = newRng(recording.seed, 'picture oracle');
   const nodes = new Map<NodeId, Node>();
   const states = new Map<NodeId, string>();
@@ -68,12 +68,12 @@ export async function comparePicture(
         );
     }
     const weight = records.some(({ event }) => HARD.test(event.type)) ? 20 : 1;
-    if (result.faults.length > 0 || !luck(rng, Math.min(1e6, weight * perMillion))) return;
+    if (result.faults.length > 0 || !chance(rng, Math.min(1e6, weight * perMillion))) return;
     const stores = hosts.images().flatMap(([store, disk]) => {
       const state = states.get(store);
       if (state === undefined) return [];
       const hasPower = !state.endsWith('killed');
-      const truth = truthOf(nodes.get(store)!, disk, hasPower);
+      const truth = engineStateOf(nodes.get(store)!, disk, hasPower);
       return {
         ...truth,
         store,
@@ -89,7 +89,7 @@ export async function comparePicture(
   return result;
 }
 
-interface Seen extends TrueStore {
+interface Seen extends EngineStoreState {
   readonly store: NodeId;
   readonly hasPower: boolean;
   readonly isPaused: boolean;
@@ -102,10 +102,10 @@ const holds = ({ startKey, endKey }: Bounds, bound: Bytes): boolean =>
 class Moment {
   readonly #world: World;
   readonly #stores: readonly Seen[];
-  readonly #result: Comparison;
+  readonly #result: PictureComparison;
   #place = '';
 
-  constructor(world: World, stores: readonly Seen[], result: Comparison) {
+  constructor(world: World, stores: readonly Seen[], result: PictureComparison) {
     this.#world = world;
     this.#stores = stores;
     this.#result = result;
@@ -125,7 +125,7 @@ class Moment {
 
   compare(): void {
     this.#count('moments');
-    const { rows, replicas } = tableOf(this.#world);
+    const { rows, replicas } = replicaTableOf(this.#world);
     const { cards } = openRowsOf(this.#world, this.#world.at, {
       open: rows.map(({ startKey }) => startKey),
       tiles: Infinity,
@@ -148,7 +148,12 @@ class Moment {
       }
   }
 
-  #compareCard(seen: Seen, row: Row, drawn: Replica | undefined, tiles: readonly Tile[]): void {
+  #compareCard(
+    seen: Seen,
+    row: RangeRow,
+    drawn: Replica | undefined,
+    tiles: readonly TileModel[],
+  ): void {
     const inRow = [...seen.replicas.values()].filter(
       ({ range }) => range && regionsOverlap(range, row),
     );
@@ -189,7 +194,7 @@ class Moment {
     for (const tile of tiles) {
       this.#count(tile.state);
       const holder = [real, ...inRow].find((each) => each.range && holds(each.range, tile.bound));
-      if (holder) this.#compareFate(seen, tile);
+      if (holder) this.#compareOutcome(seen, tile);
       if (holder) this.#compareTile(seen, holder, tile.bound, tile);
       else this.#same(tile.key, tile.state, 'absent');
     }
@@ -208,7 +213,7 @@ class Moment {
   }
 
   /** A decided value has been applied on another store, and a key that is called missing has a value there. */
-  #compareFate(seen: Seen, { bound, state, fate, next, instead, lock }: Tile): void {
+  #compareOutcome(seen: Seen, { bound, state, outcome, next, instead, lock }: TileModel): void {
     const others = this.#stores.flatMap((it) => (it === seen ? [] : (it.keys.get(bound) ?? [])));
     const isMissing = state === 'absent' && instead !== null;
     if (isMissing) {
@@ -219,16 +224,16 @@ class Moment {
         others.some(({ value }) => value !== null),
       );
     }
-    if (fate !== 'decided') return;
+    if (outcome !== 'decided') return;
     this.#count(lock ? 'decided locks' : 'decided');
     this.#same(
-      `the fate of ${bound}`,
+      `the outcome of ${bound}`,
       true,
       others.some((it) => it.value === next && !it.lock),
     );
   }
 
-  #compareTile(seen: Seen, real: TrueReplica, bound: Bytes, tile: HeldKey): void {
+  #compareTile(seen: Seen, real: EngineReplicaState, bound: Bytes, tile: ReplicaKey): void {
     const { value = null, lock, next, commitTs = 0 } = seen.keys.get(bound) ?? {};
     if (tile.state !== 'not-kept' || tile.lock) this.#same(`the lock of ${bound}`, tile.lock, lock);
     if (tile.state === 'not-kept') return;

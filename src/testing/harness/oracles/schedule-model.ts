@@ -12,32 +12,36 @@ import {
   type Schedule,
   type ScheduleStep,
 } from '../../../schedules/notation/schedule.ts';
-import { computeValue, evaluateOver, ownValues } from '../../../schedules/notation/step-values.ts';
+import {
+  computeValue,
+  evaluateOver,
+  defaultWriteValues,
+} from '../../../schedules/notation/step-values.ts';
 import type { Mode } from '../../../sim/mark.ts';
 
-export type Values = Map<Bytes, Bytes | null>;
+export type ModelValues = Map<Bytes, Bytes | null>;
 
 export interface ModelStep {
   readonly step: ScheduleStep;
   /** The committed values at the time the step ran. */
-  readonly before: Values;
+  readonly before: ModelValues;
   skipped?: 'condition' | 'failure';
   failure?: 'deadlock' | 'conflict' | 'exists' | 'no-value';
   /** Each lock that the step encountered, even if it then failed immediately. */
   readonly met: { readonly key: Bytes; readonly holder: number }[];
   hasWaited: boolean;
-  read?: Values;
+  read?: ModelValues;
   written?: Bytes | null;
 }
 
 interface Txn {
   readonly id: number;
   startTs: number;
-  readonly buffer: Values;
+  readonly buffer: ModelValues;
   /** An optimistic commit checks that nobody has touched these keys, and that the inserted ones are missing. */
   readonly checked: Set<Bytes>;
   readonly inserted: Set<Bytes>;
-  readonly names: Values;
+  readonly names: ModelValues;
   /** The step that waits, and the keys that it waits for. */
   open: { readonly run: Generator<Bytes[], void>; readonly at: ModelStep; keys: Bytes[] } | null;
   state: 'running' | 'failing' | 'committed' | 'aborted';
@@ -82,14 +86,14 @@ export class ScheduleModel {
     return this.#txns.flatMap(({ id, state }) => (state === 'committed' ? id : []));
   }
 
-  valuesAt(ts = Infinity): Values {
+  valuesAt(ts = Infinity): ModelValues {
     const versions = this.#records.filter((each) => each.value !== undefined && each.ts <= ts);
     return new Map(versions.map(({ key, value }) => [key, value ?? null]));
   }
 
   /** Whether running these transactions serially gives the same reads and final values. */
   isSerialOrder(order: readonly number[]): boolean {
-    const values: Values = new Map(startValues(this.#schedule));
+    const values: ModelValues = new Map(startValues(this.#schedule));
     for (const at of order.flatMap((id) => this.steps.filter((each) => each?.step.txn === id))) {
       const { step, read = [], written } = at!;
       if ([...read].some(([key, value]) => values.get(key) !== value)) return false;
@@ -182,7 +186,7 @@ export class ScheduleModel {
     const { step } = at;
     const mode = this.#mode;
     const takesLocks = mode !== 'none' && mode !== 'optimistic';
-    const seen = (ts: number): Values => new Map([...this.valuesAt(ts), ...txn.buffer]);
+    const seen = (ts: number): ModelValues => new Map([...this.valuesAt(ts), ...txn.buffer]);
     const snapshot = seen(mode === 'read-committed' ? Infinity : txn.startTs);
     if (isChange(step)) {
       const value = this.#valueOf(txn, at, step, index);
@@ -222,7 +226,7 @@ export class ScheduleModel {
     const holds = evaluateOver(step.condition ?? '1==1', names);
     if (holds.ok && !isTrue(holds.value)) return void (at.skipped = 'condition');
     if (holds.ok && step.does === 'delete') return null;
-    const own = ownValues(this.#schedule).get(index);
+    const own = defaultWriteValues(this.#schedule).get(index);
     const value = holds.ok ? (own ?? computeValue(step.value!, names)) : null;
     return value ?? void (at.failure = 'no-value');
   }

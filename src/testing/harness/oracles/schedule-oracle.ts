@@ -3,10 +3,10 @@
 import { expect } from 'vitest';
 import { isChange, isEnding, keysOf, type Schedule } from '../../../schedules/notation/schedule.ts';
 import { drawFrames, pictureOf, type RunPicture } from '../../../schedules/pictures/run-picture.ts';
-import type { Crash, CrashResult } from '../../../schedules/runs/crashes.ts';
+import type { ScheduleCrash, CrashResult } from '../../../schedules/runs/crashes.ts';
 import { endValues, playToEnd } from '../../../schedules/runs/outcome.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
-import { permutations, ScheduleModel, type ModelStep, type Values } from './schedule-model.ts';
+import { permutations, ScheduleModel, type ModelStep, type ModelValues } from './schedule-model.ts';
 
 const present = (values: Iterable<readonly [string, string | null]> | undefined) =>
   values && [...values].filter(([, value]) => value !== null);
@@ -189,7 +189,7 @@ function checkClaims(words: string, model: ScheduleModel): void {
 /** The reader's values must be those that the model has with all of the transaction's writes, or with none. */
 export function checkCrash(
   plan: RunPlan,
-  { txn, point, victim }: Crash,
+  { txn, point, victim }: ScheduleCrash,
   result: CrashResult,
 ): void {
   const { left, answer, read, broken } = result;
@@ -204,7 +204,7 @@ export function checkCrash(
   const written = own.flatMap(({ step, written: value }) =>
     isChange(step) && value !== undefined ? [[step.key, value] as const] : [],
   );
-  let expected: Values = ending.before;
+  let expected: ModelValues = ending.before;
   if (point.type === 'commit') {
     if (ending.failure !== undefined) expect(left).toBe('nothing');
     if (left === 'all') expected = new Map([...expected, ...written]);

@@ -2,7 +2,7 @@
 // shares no code with the projections, so that it can check them.
 
 import type { Conductor } from '../../../sim/conductor.ts';
-import type { Link } from '../../../sim/network.ts';
+import type { NetworkLink } from '../../../sim/network.ts';
 import type { WorldNode } from '../../../sim/simulation.ts';
 import type { DiskImage } from '../../../tikv/disk.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -20,7 +20,7 @@ interface SavedSimulation {
     readonly node: WorldNode;
     readonly loop: { readonly node: SavedStore } | null;
   }[];
-  readonly network: { readonly receivers: readonly [NodeId, number, [NodeId, Link][]][] };
+  readonly network: { readonly receivers: readonly [NodeId, number, [NodeId, NetworkLink][]][] };
 }
 
 /** A store as the simulation knows it, with its memory if it has power. */
@@ -37,7 +37,7 @@ interface LivePeer {
   readonly isForced: boolean;
 }
 
-export interface Diagnosis {
+export interface OracleStatus {
   /** The kind of status, followed by a slash and whatever impairs the leader. */
   readonly kind: string;
   /** The stores that lead the newest term that has a leader. */
@@ -118,7 +118,7 @@ export class StatusOracle {
     return isAlone ? 'cut-off' : 'running';
   }
 
-  region(id: RegionId): Diagnosis {
+  region(id: RegionId): OracleStatus {
     const region = this.#newest.get(id);
     const peers = this.#peers(id);
     const all = peers.filter(({ role }) => role === 'Leader').toSorted((a, b) => b.term - a.term);

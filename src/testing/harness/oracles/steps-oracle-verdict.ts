@@ -1,19 +1,25 @@
 // Checks a table's verdict by trying every serial order, and a named anomaly by the versions that its reads returned.
 
 import type { StepsTable } from '../../../projections/pictures/steps/steps-table.ts';
-import { isHidden, learned, type Statement, type StepsTruth, type Work } from './steps-truth.ts';
+import {
+  isHidden,
+  learned,
+  type OracleStatement,
+  type StepsTruth,
+  type OracleUnit,
+} from './steps-truth.ts';
 
-export interface Trial {
+export interface TableCheck {
   readonly truth: StepsTruth;
   readonly table: StepsTable;
-  readonly rowsOf: Map<Statement, StepsTable['rows']>;
+  readonly rowsOf: Map<OracleStatement, StepsTable['rows']>;
   readonly claim: (holds: unknown, what: string, about?: unknown) => void;
   readonly count: (what: string) => void;
 }
 
 interface Touch {
-  readonly work: Work;
-  readonly statement: Statement;
+  readonly work: OracleUnit;
+  readonly statement: OracleStatement;
   readonly isWrite: boolean;
   readonly key: string;
   readonly value: string | null;
@@ -23,14 +29,14 @@ interface Touch {
 
 type Anomaly = Extract<StepsTable['verdict'], { type: 'wrong' }>['anomaly'];
 
-const nameOf = ({ txns }: Work): string => txns[0].name;
+const nameOf = ({ txns }: OracleUnit): string => txns[0].name;
 
-const ordersOf = (works: readonly Work[]): Work[][] =>
+const ordersOf = (works: readonly OracleUnit[]): OracleUnit[][] =>
   works.length === 0
     ? [[]]
     : works.flatMap((first, i) => ordersOf(works.toSpliced(i, 1)).map((rest) => [first, ...rest]));
 
-export function checkVerdict(trial: Trial, all: readonly Work[]): void {
+export function checkVerdict(trial: TableCheck, all: readonly OracleUnit[]): void {
   const {
     truth,
     table: { verdict, rows },
@@ -74,7 +80,7 @@ export function checkVerdict(trial: Trial, all: readonly Work[]): void {
     ...new Set(truth.txns.flatMap(({ statements }) => statements.flatMap((each) => each.keys))),
   ];
   const touches = works.flatMap((work) => touchesOf(truth, work, keys));
-  const explains = (order: readonly Work[]): boolean => {
+  const explains = (order: readonly OracleUnit[]): boolean => {
     const values = new Map(keys.map((key) => [key, stored.visible(key, firstTs).value]));
     for (const { isWrite, statement, key, value } of order.flatMap((work) =>
       touches.filter((each) => each.work === work),
@@ -101,7 +107,7 @@ export function checkVerdict(trial: Trial, all: readonly Work[]): void {
   claim(hasPattern(verdict.anomaly, marked, touches), 'the marked steps lack the pattern', verdict);
 }
 
-const touchesOf = (truth: StepsTruth, work: Work, keys: readonly string[]): Touch[] =>
+const touchesOf = (truth: StepsTruth, work: OracleUnit, keys: readonly string[]): Touch[] =>
   work.txns.flatMap(({ statements, startTs, end }) =>
     statements.flatMap((statement): Touch[] => {
       const { written } = statement;

@@ -1,26 +1,26 @@
 // Checks every row, arrow, version and lock of a table of steps against the journal and the recording.
 
 import type { KeyStack } from '../../../projections/pictures/steps/key-stacks.ts';
-import type { Row } from '../../../projections/pictures/steps/row.ts';
+import type { StepsRow } from '../../../projections/pictures/steps/row.ts';
 import type { StepsTable } from '../../../projections/pictures/steps/steps-table.ts';
-import { checkVerdict, type Trial } from './steps-oracle-verdict.ts';
+import { checkVerdict, type TableCheck } from './steps-oracle-verdict.ts';
 import {
   isHidden,
   learned,
-  worksOf,
-  type Statement,
+  oracleUnitsOf,
+  type OracleStatement,
   type StepsTruth,
-  type Work,
+  type OracleUnit,
 } from './steps-truth.ts';
 
 /** Lists the problems in the table, and adds the number of checks made to `counts`. */
-export function objections(
+export function tableProblems(
   truth: StepsTruth,
   table: StepsTable,
   counts: Record<string, number> = {},
 ): string[] {
   const wrong: string[] = [];
-  const trial: Trial = {
+  const trial: TableCheck = {
     truth,
     table,
     rowsOf: new Map(),
@@ -28,7 +28,7 @@ export function objections(
       void (holds || wrong.push(`${what}: ${JSON.stringify(about)}`)),
     count: (what) => void (counts[what] = (counts[what] ?? 0) + 1),
   };
-  const works = worksOf(truth);
+  const works = oracleUnitsOf(truth);
   const own = works.filter(({ txns }) => !isHidden(txns[0]));
   const ended = own.slice(0, -6).filter(({ endN }) => endN < Infinity);
   const hidden = ended.slice(0, table.hiddenTransactions);
@@ -46,7 +46,7 @@ const plain = (text = ''): string => text.replaceAll('\u00a0', ' ');
 const few = (words: readonly string[]): string =>
   [...words.slice(0, 4), ...(words.length > 4 ? [`and ${words.length - 4} more`] : [])].join(', ');
 
-function checkRows(trial: Trial, works: readonly Work[]): void {
+function checkRows(trial: TableCheck, works: readonly OracleUnit[]): void {
   const {
     truth,
     table: { rows },
@@ -109,7 +109,7 @@ function checkRows(trial: Trial, works: readonly Work[]): void {
   }
 }
 
-function tells({ records }: StepsTruth, { n, label }: Row): boolean {
+function tells({ records }: StepsTruth, { n, label }: StepsRow): boolean {
   const { event, id } = records[n]!;
   const names = (node: string | null): boolean =>
     label.toLowerCase().includes(node?.replace('pd1', 'pd') ?? '');
@@ -121,7 +121,7 @@ function tells({ records }: StepsTruth, { n, label }: Row): boolean {
     : event.type === 'raftstore/region-split';
 }
 
-function labelOf({ does, keys, calls, written }: Statement): RegExp {
+function labelOf({ does, keys, calls, written }: OracleStatement): RegExp {
   const put = calls.find(({ request }) => 'value' in request);
   const value = put && 'value' in put.request ? put.request.value : written;
   const by = Number(put?.mark?.step?.expression);
@@ -133,7 +133,11 @@ function labelOf({ does, keys, calls, written }: Statement): RegExp {
   return new RegExp(`^${verb} ?${rest}$`, 'i');
 }
 
-function checkStatement(trial: Trial, statement: Statement, rows: readonly Row[]): void {
+function checkStatement(
+  trial: TableCheck,
+  statement: OracleStatement,
+  rows: readonly StepsRow[],
+): void {
   const { truth, claim } = trial;
   const { txn, does, failure, endN, calls } = statement;
   const commitTs = truth.stored.commits.get(txn.startTs);
@@ -201,7 +205,7 @@ function checkStatement(trial: Trial, statement: Statement, rows: readonly Row[]
 
 const LINES = { locked: 'lock', prewritten: 'lock', committed: 'commit', unlocked: 'unlock' };
 
-function checkLines({ truth, table, claim, count }: Trial, row: Row): void {
+function checkLines({ truth, table, claim, count }: TableCheck, row: StepsRow): void {
   const changes = row.changes.flatMap((n) => truth.stored.changes.get(n) ?? []);
   const events = row.changes.map((n) => truth.records[n]!.event);
   for (const change of changes) {
@@ -244,9 +248,9 @@ function checkLines({ truth, table, claim, count }: Trial, row: Row): void {
 }
 
 function checkAnswer(
-  { truth, table, claim, count }: Trial,
-  statement: Statement,
-  rows: readonly Row[],
+  { truth, table, claim, count }: TableCheck,
+  statement: OracleStatement,
+  rows: readonly StepsRow[],
 ): void {
   const { got, does, keys, txn } = statement;
   const row = rows.find(({ value, bracket }) => value !== undefined || bracket);
@@ -307,7 +311,7 @@ function checkAnswer(
 }
 
 function checkStack(
-  { truth, table, claim, count }: Trial,
+  { truth, table, claim, count }: TableCheck,
   { key, versions, locks }: KeyStack,
 ): void {
   const { stored, txns, commands } = truth;

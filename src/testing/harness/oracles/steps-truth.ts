@@ -7,7 +7,7 @@ import type { Recording } from '../../../sim/recording.ts';
 import type { ClientOutcome, ClientRequest, TxnMode } from '../../../tikv/client/request.ts';
 import { StoredTruth } from './steps-truth-stores.ts';
 
-export interface Statement {
+export interface OracleStatement {
   readonly txn: Txn;
   readonly does: string;
   readonly calls: Call[];
@@ -27,7 +27,7 @@ export interface Txn {
   readonly n: number;
   readonly mark: Mark | undefined;
   readonly mode: TxnMode;
-  readonly statements: Statement[];
+  readonly statements: OracleStatement[];
   name: string;
   startTs: number | null;
   endN: number;
@@ -42,7 +42,7 @@ interface Call {
   readonly mark: Mark | undefined;
 }
 
-interface Desk {
+interface ClientState {
   readonly client: string;
   waiting: Call[];
   running: Call | null;
@@ -75,8 +75,8 @@ export class StepsTruth {
   readonly commands: JournalRecord[] = [];
   readonly meetings: JournalRecord[] = [];
   readonly #marks = new Map<number | null, Pick<Call, 'mark' | 'action'>>();
-  readonly #desks = new Map<string, Desk>();
-  readonly #statements = new Map<number, Statement>();
+  readonly #desks = new Map<string, ClientState>();
+  readonly #statements = new Map<number, OracleStatement>();
   #read = 0;
 
   /** Reads the records that are new since the last call. */
@@ -125,13 +125,13 @@ export class StepsTruth {
       this.#serve(desk, desk.waiting.shift()!, n);
   }
 
-  #queue(desk: Desk, call: Call): void {
+  #queue(desk: ClientState, call: Call): void {
     const statement = desk.txn?.statements.at(-1);
     if (statement && belongs(call, statement)) join(statement, call);
     desk.waiting.push(call);
   }
 
-  #serve(desk: Desk, call: Call, n: number): void {
+  #serve(desk: ClientState, call: Call, n: number): void {
     const { request, mark } = call;
     const isLone = request.type === 'read' && (desk.txn === null || request.at !== null);
     const begins = request.type === 'begin' || request.type === 'move';
@@ -162,8 +162,8 @@ export class StepsTruth {
     this.#statements.set(call.op, statement);
   }
 
-  #add(txn: Txn, does: string, call: Call, n: number): Statement {
-    const statement: Statement = { txn, does, calls: [call], n, endN: Infinity, keys: [] };
+  #add(txn: Txn, does: string, call: Call, n: number): OracleStatement {
+    const statement: OracleStatement = { txn, does, calls: [call], n, endN: Infinity, keys: [] };
     txn.statements.push(statement);
     this.#statements.set(call.op, statement);
     return statement;
@@ -199,7 +199,7 @@ export class StepsTruth {
   }
 
   /** The versions that a read returned, or none if it read its own write. A client's standalone reads may get several at once. */
-  sourcesOf(statement: Statement, key: string): ReturnType<StoredTruth['visible']>[] {
+  sourcesOf(statement: OracleStatement, key: string): ReturnType<StoredTruth['visible']>[] {
     const { txn, n, endN, calls, keys } = statement;
     const { stored } = this;
     const earlier = txn.statements.slice(0, txn.statements.indexOf(statement));
@@ -222,15 +222,20 @@ export class StepsTruth {
   }
 }
 
-const belongs = ({ mark, action }: Call, { calls }: Statement): boolean =>
+const belongs = ({ mark, action }: Call, { calls }: OracleStatement): boolean =>
   mark?.step !== undefined && calls[0]?.action === action;
 
-function join(statement: Statement, call: Call): void {
+function join(statement: OracleStatement, call: Call): void {
   if (!statement.calls.includes(call)) statement.calls.push(call);
   if (statement.keys.length === 0) statement.keys = keysIn(call.request);
 }
 
-function answer(own: Statement, n: number, request: ClientRequest, outcome: ClientOutcome): void {
+function answer(
+  own: OracleStatement,
+  n: number,
+  request: ClientRequest,
+  outcome: ClientOutcome,
+): void {
   own.endN = n;
   if (outcome.status !== 'ok') return void (own.failure ??= outcome);
   if (!['read', 'lock', 'scan'].includes(own.does)) return;
@@ -243,7 +248,7 @@ function answer(own: Statement, n: number, request: ClientRequest, outcome: Clie
 
 /** What a read has learned about these keys. A scan has also learned which of them are missing. */
 export function learned(
-  { got, calls, endN, failure }: Statement,
+  { got, calls, endN, failure }: OracleStatement,
   keys: readonly string[],
 ): [string, string | null][] {
   const scan = calls.map(({ request }) => request).find((request) => request.type === 'txn-scan');
@@ -255,7 +260,7 @@ export function learned(
 }
 
 /** One transaction, or the steps that a client took in the mode `none` under one name. */
-export interface Work {
+export interface OracleUnit {
   readonly txns: [Txn, ...Txn[]];
   endN: number;
   isKept: boolean;
@@ -263,9 +268,9 @@ export interface Work {
 
 export const isHidden = ({ mark }: Txn): boolean => mark?.role !== undefined;
 
-export function worksOf({ txns, deaths, stored }: StepsTruth): Work[] {
-  const works: Work[] = [];
-  const loose = new Map<string, Work>();
+export function oracleUnitsOf({ txns, deaths, stored }: StepsTruth): OracleUnit[] {
+  const works: OracleUnit[] = [];
+  const loose = new Map<string, OracleUnit>();
   for (const txn of txns) {
     const { client, name, mark, n } = txn;
     const step =
@@ -275,7 +280,7 @@ export function worksOf({ txns, deaths, stored }: StepsTruth): Work[] {
     const before = name === '' || isHidden(txn) ? undefined : loose.get(client);
     const open = before && before.endN > n ? before : undefined;
     const goesOn = step?.mode === 'none' && open?.txns[0].name === name;
-    const work: Work = goesOn ? open : { txns: [txn], endN: txn.endN, isKept: false };
+    const work: OracleUnit = goesOn ? open : { txns: [txn], endN: txn.endN, isKept: false };
     if (goesOn) work.txns.push(txn);
     else works.push(work);
     if (open && !goesOn) Object.assign(open, { endN: n - 1, isKept: true });

@@ -1,7 +1,7 @@
 // Verifies a traffic diagnosis against the journal: its numbers, its time window, and the evidence for its bottleneck. It
 // imports only types from `projections`.
 
-import type { Claim } from '../../../projections/explanations/narrator/told.ts';
+import type { Claim } from '../../../projections/explanations/narrator/narration.ts';
 import type { Bottleneck, StoreShare } from '../../../projections/state/bottleneck.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { isOfLoad, type JournalFacts } from './journal-facts.ts';

@@ -1,6 +1,6 @@
 // Verifies the narrator's claims about turning points against the journal.
 
-import type { Claim } from '../../../projections/explanations/narrator/told.ts';
+import type { Claim } from '../../../projections/explanations/narrator/narration.ts';
 import type { JournalFacts } from './journal-facts.ts';
 
 type Turn = Extract<
@@ -51,10 +51,10 @@ export function isTurningPoint(facts: JournalFacts, claim: Turn): boolean {
         ...facts.all('raft/snapshot-restored'),
         ...facts.all('raft/committed').filter(({ event }) => event.index >= index),
       ].filter((each) => isHere(each) && each.node === store && each.at >= logged.at);
-      const [fate] = later.toSorted((a, b) => a.at - b.at);
+      const [outcome] = later.toSorted((a, b) => a.at - b.at);
       return claim.type === 'stranded'
-        ? fate === undefined
-        : fate !== undefined && fate.event.type !== 'raft/committed';
+        ? outcome === undefined
+        : outcome !== undefined && outcome.event.type !== 'raft/committed';
     }
     case 'retried':
       return facts

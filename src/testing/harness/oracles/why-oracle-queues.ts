@@ -1,13 +1,16 @@
 // Checks what Why says about queues, processors and latches, by playing each store's records forward from the start.
 
 import type { ByType } from '../../../base/by-type.ts';
-import type { Claim, Share } from '../../../projections/explanations/why/answer/claims.ts';
+import type {
+  WhyClaim,
+  RequestShare,
+} from '../../../projections/explanations/why/answer/claims.ts';
 import type { RecordOf } from '../../../sim/judges/record-of.ts';
 import { isOfLoad } from './journal-facts.ts';
-import type { Call, Checks, Stretch, Truth } from './why-oracle-truth.ts';
+import type { OracleCall, Checks, OracleSpan, GroundTruth } from './why-oracle-truth.ts';
 
 /** A request's time in a queue. `left` is the position of the record that ended it. */
-interface Stay extends Stretch {
+interface Stay extends OracleSpan {
   readonly queued: RecordOf<'cpu/queued'>;
   left: number;
   /** When the processor started on the request. */
@@ -18,12 +21,12 @@ interface Stay extends Stretch {
 
 interface Played {
   readonly stays: Stay[];
-  readonly copying: Stretch[];
+  readonly copying: OracleSpan[];
 }
 
 const played = new WeakMap<object, Map<string, Played>>();
 
-export function processorOf(truth: Truth, store: string): Played {
+export function processorOf(truth: GroundTruth, store: string): Played {
   const newest = truth.records.at(-1)!;
   const known = played.get(newest) ?? new Map<string, Played>();
   played.set(newest, known);
@@ -31,9 +34,9 @@ export function processorOf(truth: Truth, store: string): Played {
   return known.get(store)!;
 }
 
-function play({ records }: Truth, store: string): Played {
+function play({ records }: GroundTruth, store: string): Played {
   const stays: Stay[] = [];
-  const copying: Stretch[] = [];
+  const copying: OracleSpan[] = [];
   const queue: Stay[] = [];
   /** Replication work that arrives during a turn runs after that turn. */
   const owed: { at: number; cost: number }[] = [];
@@ -80,14 +83,14 @@ function play({ records }: Truth, store: string): Played {
   return { stays, copying };
 }
 
-export const isStayOf = ({ request: { sent } }: Call, { queued: { event } }: Stay): boolean =>
+export const isStayOf = ({ request: { sent } }: OracleCall, { queued: { event } }: Stay): boolean =>
   sent.from === event.client && 'id' in sent.message && sent.message.id === event.request;
 
-const callsTo = ({ operations }: Truth, store: string | undefined): Call[] =>
+const callsTo = ({ operations }: GroundTruth, store: string | undefined): OracleCall[] =>
   [...operations.values()].flatMap(({ calls }) => calls.filter((call) => call.store === store));
 
 /** The position of the command that started a call's load. */
-const loadOf = ({ op }: Call, truth: Truth): number | undefined =>
+const loadOf = ({ op }: OracleCall, truth: GroundTruth): number | undefined =>
   truth
     .all('command/given')
     .findLast(
@@ -95,7 +98,7 @@ const loadOf = ({ op }: Call, truth: Truth): number | undefined =>
         isOfLoad(op.op) && at <= op.from && command.type === 'load' && command.client === op.client,
     )?.n;
 
-function isLargest(share: Share | null, ids: readonly (number | undefined)[]): boolean {
+function isLargest(share: RequestShare | null, ids: readonly (number | undefined)[]): boolean {
   const countOf = (id: number): number => ids.filter((each) => each === id).length;
   return (
     share === null ||
@@ -104,17 +107,18 @@ function isLargest(share: Share | null, ids: readonly (number | undefined)[]): b
   );
 }
 
-const idOf = ({ message }: Call['request']['sent']): number => ('id' in message ? message.id : 0);
+const idOf = ({ message }: OracleCall['request']['sent']): number =>
+  'id' in message ? message.id : 0;
 
-const keyOf = ({ message }: Call['request']['sent']): string | null =>
+const keyOf = ({ message }: OracleCall['request']['sent']): string | null =>
   message.type === 'kv-request' && message.request.type !== 'raw-get' && 'key' in message.request
     ? message.request.key
     : null;
 
 export const QUEUE_CLAIMS: ByType<
-  Extract<Claim, { type: 'queued' | 'copied' | 'latched' | 'busy' }>,
+  Extract<WhyClaim, { type: 'queued' | 'copied' | 'latched' | 'busy' }>,
   Checks,
-  [truth: Truth]
+  [truth: GroundTruth]
 > = {
   queued: ({ n, count, region, load }, truth) => {
     const store = truth.records[n]!.id.node;

@@ -1,16 +1,16 @@
 // Verifies Why's claims about a store's role and about who won an election or served a read, and that no sentence says so
 // without a claim.
 
-import type { Claim } from '../../../projections/explanations/why/answer/claims.ts';
+import type { WhyClaim } from '../../../projections/explanations/why/answer/claims.ts';
 import type { ByType } from '../../../base/by-type.ts';
-import type { Checks, Call, Operation, Truth } from './why-oracle-truth.ts';
+import type { Checks, OracleCall, OracleOp, GroundTruth } from './why-oracle-truth.ts';
 
 /** The keys that a call reads, or the key at which it begins to scan. */
 function keysRead({
   request: {
     sent: { message },
   },
-}: Call): readonly string[] {
+}: OracleCall): readonly string[] {
   if (!('context' in message)) return [];
   const { request } = message;
   if (request.type === 'get' || request.type === 'raw-get') return [request.key];
@@ -19,7 +19,7 @@ function keysRead({
 }
 
 /** The calls whose responses reached the client, unless it later requested all their keys again. */
-export const usedCalls = ({ calls, to }: Operation): Call[] =>
+export const usedCalls = ({ calls, to }: OracleOp): OracleCall[] =>
   calls.filter(
     (call, i) =>
       call.error === null &&
@@ -30,7 +30,7 @@ export const usedCalls = ({ calls, to }: Operation): Call[] =>
       ),
   );
 
-function waysOf({ reads, store, region }: Call, truth: Truth): string[] {
+function waysOf({ reads, store, region }: OracleCall, truth: GroundTruth): string[] {
   return reads.map(({ n, at, event: { path } }) => {
     if (path === 'stale' || path === 'local') return path;
     const state = truth.states.of({ store, region, at, n });
@@ -40,9 +40,9 @@ function waysOf({ reads, store, region }: Call, truth: Truth): string[] {
   });
 }
 
-type RoleClaim = Extract<Claim, { type: 'was' | 'led' | 'listed' | 'served' | 'won' | 'unwon' }>;
+type RoleClaim = Extract<WhyClaim, { type: 'was' | 'led' | 'listed' | 'served' | 'won' | 'unwon' }>;
 
-export const ROLE_CLAIMS: ByType<RoleClaim, Checks, [truth: Truth]> = {
+export const ROLE_CLAIMS: ByType<RoleClaim, Checks, [truth: GroundTruth]> = {
   was: (claim, { states }) => ({
     [`it was ${states.of(claim)}`]: states.of(claim) === claim.state,
   }),
@@ -109,11 +109,11 @@ export const ROLE_CLAIMS: ByType<RoleClaim, Checks, [truth: Truth]> = {
   }),
 };
 
-const isLeader = (claim: Claim): boolean =>
+const isLeader = (claim: WhyClaim): boolean =>
   ['led', 'leads', 'won', 'pd-routes'].includes(claim.type) ||
   ['leader', 'transferring', 'confirmed'].includes(roleIn(claim));
 
-function roleIn(claim: Claim): string {
+function roleIn(claim: WhyClaim): string {
   if (claim.type === 'served') return claim.way ?? '';
   if (claim.type === 'listed') return claim.role?.toLowerCase() ?? '';
   return claim.type === 'was' ? claim.state : '';
@@ -121,11 +121,11 @@ function roleIn(claim: Claim): string {
 
 const is =
   (...roles: string[]) =>
-  (claim: Claim): boolean =>
+  (claim: WhyClaim): boolean =>
     roles.includes(roleIn(claim));
 
 /** Each phrase about the most recently named store, with a test for the claims that support it. */
-const PHRASES: readonly (readonly [RegExp, (claim: Claim) => boolean])[] = [
+const PHRASES: readonly (readonly [RegExp, (claim: WhyClaim) => boolean])[] = [
   [
     /(?:,|is|was|as|been|became|become|still|already) the (?:new )?leader(?! must| knew)|its leadership|stopped leading|^ led |it leads/,
     isLeader,
@@ -142,7 +142,7 @@ const PHRASES: readonly (readonly [RegExp, (claim: Claim) => boolean])[] = [
 ];
 
 /** Lists the phrases that attribute a role, a read or an election win to a store without a supporting claim. */
-export const unclaimedIn = (sentences: readonly string[], claims: readonly Claim[]): string[] =>
+export const unclaimedIn = (sentences: readonly string[], claims: readonly WhyClaim[]): string[] =>
   sentences
     .flatMap((sentence) => [...sentence.matchAll(/\bS(\d+)((?:(?!\bS\d|\. ).)*)/g)])
     .filter(([, number, rest = '']) => {

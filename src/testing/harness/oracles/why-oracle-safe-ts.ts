@@ -1,14 +1,17 @@
 // Verifies Why's claims about a replica's safe-ts and what holds it back, in runs whose rounds take one second. It also
 // verifies which moment a stale read saw.
 
-import type { Claim } from '../../../projections/explanations/why/answer/claims.ts';
+import type { WhyClaim } from '../../../projections/explanations/why/answer/claims.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { isRoutineCall } from '../../../tikv/pd/message.ts';
-import type { Checks, Operation, Truth } from './why-oracle-truth.ts';
+import type { Checks, OracleOp, GroundTruth } from './why-oracle-truth.ts';
 
 const ROUND = 1_000_000;
 
-export function safeTsChecks(claim: Extract<Claim, { type: 'safe-ts' }>, truth: Truth): Checks {
+export function safeTsChecks(
+  claim: Extract<WhyClaim, { type: 'safe-ts' }>,
+  truth: GroundTruth,
+): Checks {
   const { store, region, at, safeTs, hold, n } = claim;
   const record = truth.records[n ?? -1];
   const { event, at: since = at } = record ?? {};
@@ -76,7 +79,10 @@ export function safeTsChecks(claim: Extract<Claim, { type: 'safe-ts' }>, truth: 
  * Lower and upper bounds on how much later this record's timestamp is than the read requested, based on when PD issued
  * the neighboring timestamps.
  */
-function shiftIn(chosen: JournalRecord | undefined, truth: Truth): [least: number, most: number] {
+function shiftIn(
+  chosen: JournalRecord | undefined,
+  truth: GroundTruth,
+): [least: number, most: number] {
   const event = chosen?.event.type === 'client/stale-ts-chosen' ? chosen.event : null;
   const op = truth.operations.get(event?.op ?? -1);
   const read = op?.request.type === 'read' ? op.request.read : null;
@@ -89,8 +95,8 @@ function shiftIn(chosen: JournalRecord | undefined, truth: Truth): [least: numbe
 }
 
 export function shiftChecks(
-  { chosen, node, by }: Extract<Claim, { type: 'shifted' }>,
-  truth: Truth,
+  { chosen, node, by }: Extract<WhyClaim, { type: 'shifted' }>,
+  truth: GroundTruth,
 ): Checks {
   const [least, most] = shiftIn(truth.records[chosen], truth);
   const changes = [
@@ -110,7 +116,7 @@ export function shiftChecks(
 }
 
 /** Whether a clock moved a read by more than a round. A bounded read may be newer, and any may be older behind a fault. */
-export function isShifted({ op, client, request, to }: Operation, truth: Truth): boolean {
+export function isShifted({ op, client, request, to }: OracleOp, truth: GroundTruth): boolean {
   const isSet = truth
     .all('node/clock-set')
     .some(({ at, event: { node } }) => at <= to && (node === client || node.startsWith('pd')));

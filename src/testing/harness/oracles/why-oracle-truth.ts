@@ -5,12 +5,12 @@ import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import type { RecordId } from '../../../sim/record-id.ts';
 import { isRaw, type ClientRequest } from '../../../tikv/client/request.ts';
 import type { EntryContent } from '../../../tikv/raftstore/event.ts';
-import { isOfLoad, type EventOf } from './journal-facts.ts';
+import { isOfLoad, type JournalEventOf } from './journal-facts.ts';
 import type { RecordOf } from '../../../sim/judges/record-of.ts';
 import { States } from './why-oracle-states.ts';
 
 /** `to` is Infinity until the span has ended. */
-export interface Stretch {
+export interface OracleSpan {
   readonly from: number;
   to: number;
 }
@@ -18,19 +18,19 @@ export interface Stretch {
 /** Maps each check's failure message to whether the check passed. */
 export type Checks = Readonly<Record<string, boolean>>;
 
-export const overlap = (a: Stretch, b: Stretch): boolean => a.from < b.to && b.from < a.to;
-export const within = (inner: Stretch, outer: Stretch): boolean =>
+export const overlap = (a: OracleSpan, b: OracleSpan): boolean => a.from < b.to && b.from < a.to;
+export const within = (inner: OracleSpan, outer: OracleSpan): boolean =>
   outer.from <= inner.from && inner.to <= outer.to;
 
 /** A message's time in flight, until it arrived or was lost. */
-export interface Hop extends Stretch {
-  readonly sent: EventOf<'network/sent'>;
+export interface Hop extends OracleSpan {
+  readonly sent: JournalEventOf<'network/sent'>;
   isDelivered: boolean;
 }
 
 /** A request to a store, until its response arrived or its client gave up. */
-export interface Call extends Stretch {
-  readonly op: Operation;
+export interface OracleCall extends OracleSpan {
+  readonly op: OracleOp;
   readonly region: number;
   readonly store: string;
   readonly request: Hop;
@@ -42,21 +42,21 @@ export interface Call extends Stretch {
   /** The store's role when it refused the call. */
   refusedAs: string | null;
   /** The locks that it was refused for, or that it waited for in the store's queue. */
-  readonly blocks: (Stretch & { readonly key: string; readonly lockTs: unknown })[];
+  readonly blocks: (OracleSpan & { readonly key: string; readonly lockTs: unknown })[];
 }
 
-export interface Operation extends Stretch {
+export interface OracleOp extends OracleSpan {
   readonly op: number;
   readonly client: string;
   readonly request: ClientRequest;
   /** When it left the client's queue. */
   began: number;
-  readonly calls: Call[];
-  readonly backoffs: (Stretch & EventOf<'client/backed-off'>)[];
+  readonly calls: OracleCall[];
+  readonly backoffs: (OracleSpan & JournalEventOf<'client/backed-off'>)[];
   readonly transactions: Set<unknown>;
 }
 
-export interface Write {
+export interface OracleWrite {
   readonly value: string | null;
   readonly region: number;
   readonly index: number;
@@ -67,64 +67,64 @@ export interface Write {
 }
 
 /** `ops` are the owner's operations that wrote the lock, each with the time of its entry. */
-export interface Tenure extends Stretch {
+export interface LockPeriod extends OracleSpan {
   readonly startTs: unknown;
   readonly ops: { readonly op: number; readonly at: number }[];
 }
 
-export interface Reign extends Stretch {
+export interface LeaderPeriod extends OracleSpan {
   readonly store: string;
   readonly term: number;
 }
 
 interface Session {
-  running: Operation | null;
-  readonly queue: Operation[];
+  running: OracleOp | null;
+  readonly queue: OracleOp[];
   /** The operations whose requests are about to be sent, in that order. */
-  readonly routed: Operation[];
+  readonly routed: OracleOp[];
   startTs: number | null;
 }
 
 const nameOf = ({ node, n }: RecordId): string => `${node}#${n}`;
-const open = (from: number): Stretch => ({ from, to: Infinity });
+const open = (from: number): OracleSpan => ({ from, to: Infinity });
 
 function add<Key, Value>(lists: Map<Key, Value[]>, key: Key, value: Value): void {
   if (lists.get(key)?.push(value) === undefined) lists.set(key, [value]);
 }
 
-function close(stretch: Stretch | null | undefined, at: number): void {
+function close(stretch: OracleSpan | null | undefined, at: number): void {
   if (stretch?.to === Infinity) stretch.to = at;
 }
 
-export class Truth {
+export class GroundTruth {
   readonly records: JournalRecord[] = [];
-  readonly operations = new Map<number, Operation>();
+  readonly operations = new Map<number, OracleOp>();
   /** Keyed by the id of the record that sent the message. */
   readonly hops = new Map<string, Hop>();
   /** The lock periods of each key. A period continues when the transaction prewrites or renews its lock. */
-  readonly locks = new Map<string, Tenure[]>();
-  readonly reigns = new Map<number, Reign[]>();
+  readonly locks = new Map<string, LockPeriod[]>();
+  readonly reigns = new Map<number, LeaderPeriod[]>();
   readonly states = new States();
   /** When each command's faults were active, keyed by the command's position. */
-  readonly faults = new Map<number, (Stretch & { readonly on: string })[]>();
+  readonly faults = new Map<number, (OracleSpan & { readonly on: string })[]>();
   /** Keyed by `pause s1`, `cut s1 s2` and so on. */
-  readonly outages = new Map<string, Stretch[]>();
+  readonly outages = new Map<string, OracleSpan[]>();
   readonly #byType = new Map<string, JournalRecord[]>();
   readonly #sessions = new Map<string, Session>();
   /** Keyed by store. */
-  readonly #lastServed = new Map<string, Call | undefined>();
+  readonly #lastServed = new Map<string, OracleCall | undefined>();
   /** Keyed by store and token. */
-  readonly #lockWaits = new Map<string, Stretch>();
+  readonly #lockWaits = new Map<string, OracleSpan>();
   /** Keyed by client and call id. */
-  readonly #calls = new Map<string, Call>();
+  readonly #calls = new Map<string, OracleCall>();
   /** Keyed by Region, index and term. */
   readonly #contents = new Map<string, EntryContent>();
-  readonly #proposers = new Map<string, Call>();
+  readonly #proposers = new Map<string, OracleCall>();
   readonly #applied = new Set<string>();
   /** The changes of the entry that each store is applying. */
   readonly #changes = new Map<string, LoomEvent[]>();
   /** Every applied write, oldest first. A range has no single key. */
-  readonly #writes: (Omit<Write, 'isChange'> & {
+  readonly #writes: (Omit<OracleWrite, 'isChange'> & {
     readonly space: string;
     readonly covers: (key: string) => boolean;
     readonly isRange: boolean;
@@ -149,7 +149,7 @@ export class Truth {
   }
 
   /** Every applied write of a key, oldest first. */
-  writesOf(space: 'raw' | 'txn', key: string): Write[] {
+  writesOf(space: 'raw' | 'txn', key: string): OracleWrite[] {
     return this.#writes
       .filter((write) => write.space === space && write.covers(key))
       .map((write, i, all) => ({
@@ -202,7 +202,12 @@ export class Truth {
       this.#begin(session, session.queue.shift()!, at);
   }
 
-  #start(session: Session, client: string, event: EventOf<'client/op-started'>, at: number): void {
+  #start(
+    session: Session,
+    client: string,
+    event: JournalEventOf<'client/op-started'>,
+    at: number,
+  ): void {
     const { op, request } = event;
     const lists = { calls: [], backoffs: [], transactions: new Set() };
     const started = { ...open(at), op, client, request, began: Infinity, ...lists };
@@ -213,7 +218,7 @@ export class Truth {
   }
 
   /** Only a transaction's requests block the next request. */
-  #begin(session: Session, op: Operation, at: number): void {
+  #begin(session: Session, op: OracleOp, at: number): void {
     const { request } = op;
     op.began = at;
     if (isRaw(request) || request.type === 'gc') return;
@@ -369,7 +374,7 @@ export class Truth {
   }
 
   #takeLeaders({ at, id: { node }, event }: JournalRecord): void {
-    const depose = (store: string, reigns: readonly Reign[] = []): void => {
+    const depose = (store: string, reigns: readonly LeaderPeriod[] = []): void => {
       for (const reign of reigns) if (reign.store === store) close(reign, at);
     };
     switch (event.type) {
@@ -404,7 +409,7 @@ export class Truth {
   }
 }
 
-function backOff(op: Operation, event: EventOf<'client/backed-off'>, at: number): void {
+function backOff(op: OracleOp, event: JournalEventOf<'client/backed-off'>, at: number): void {
   const { error, waitMs } = event;
   op.backoffs.push({ ...event, from: at, to: at + waitMs * 1000 });
   const silent = op.calls.filter(
@@ -419,7 +424,7 @@ function backOff(op: Operation, event: EventOf<'client/backed-off'>, at: number)
   if (call !== undefined) call.error = error.type;
 }
 
-type Entry = Pick<Write, 'region' | 'index' | 'op'>;
+type Entry = Pick<OracleWrite, 'region' | 'index' | 'op'>;
 
 const isInRange = (key: string, { from, to }: { from: string; to: string }): boolean =>
   from <= key && (to === '' || key < to);

@@ -1,30 +1,30 @@
 // Verifies Why's account of where an operation's time went: each wait, and each span of a trace.
 
 import { isStayOf, processorOf } from './why-oracle-queues.ts';
-import type { Trace, TraceSpan, Wait } from '../../../projections/topics/trace/trace.ts';
+import type { Trace, TraceSpan, WaitReason } from '../../../projections/topics/trace/trace.ts';
 import { overlap, within } from './why-oracle-truth.ts';
-import type { Call, Checks, Operation, Stretch, Truth } from './why-oracle-truth.ts';
+import type { OracleCall, Checks, OracleOp, OracleSpan, GroundTruth } from './why-oracle-truth.ts';
 import { isRoutineCall } from '../../../tikv/pd/message.ts';
 
 export const failed = (checks: Checks): string[] =>
   Object.keys(checks).filter((flaw) => !checks[flaw]);
 
-export interface Waited extends Stretch {
-  readonly op: Operation;
-  readonly wait: Wait;
+export interface Waited extends OracleSpan {
+  readonly op: OracleOp;
+  readonly wait: WaitReason;
   readonly region: number | null;
   readonly key: string | null;
   readonly lockTs: number | null;
   readonly behind: number | null;
 }
 
-const callsIn = (waited: Waited): Call[] =>
+const callsIn = (waited: Waited): OracleCall[] =>
   waited.op.calls.filter(
     (call) => overlap(call, waited) && (waited.region ?? call.region) === call.region,
   );
 
 /** The calls that a store was processing during this entire wait. */
-const atStore = (waited: Waited): Call[] =>
+const atStore = (waited: Waited): OracleCall[] =>
   callsIn(waited).filter(
     ({ request, answer }) =>
       request.isDelivered && within(waited, { from: request.to, to: answer?.from ?? Infinity }),
@@ -34,12 +34,12 @@ const refusedWith = (waited: Waited, ...errors: string[]): boolean =>
   waited.op.calls.some(({ error, from }) => from < waited.to && errors.includes(error ?? ''));
 
 /** The operation's calls that a store in this state refused with this error. */
-const refusedAs = ({ op }: Waited, error: string, state: string): Call[] =>
+const refusedAs = ({ op }: Waited, error: string, state: string): OracleCall[] =>
   op.calls.filter((call) => call.error === error && call.refusedAs === state);
 
 /** The periods in which a call's store led its Region. */
-const reignsOf = ({ store, region }: Call, { reigns }: Truth): Stretch[] =>
-  (reigns.get(region) ?? []).filter((reign) => reign.store === store);
+const leaderPeriodsOf = ({ store, region }: OracleCall, { reigns }: GroundTruth): OracleSpan[] =>
+  (reigns.get(region) ?? []).filter((period) => period.store === store);
 
 const OUTDATED = ['EpochNotMatch', 'RegionNotFound', 'KeyNotInRegion', 'MismatchPeerId'];
 
@@ -47,13 +47,15 @@ const regionsOf = (waited: Waited): number[] =>
   waited.region === null ? waited.op.calls.map(({ region }) => region) : [waited.region];
 
 /** Whether one running store led the Region all the time. */
-function isLedThrough(truth: Truth, region: number, stretch: Stretch): boolean {
-  const reign = truth.reigns.get(region)?.findLast(({ from }) => from < stretch.to);
-  if (reign === undefined || !within(stretch, reign)) return false;
-  return !(truth.outages.get(`pause ${reign.store}`) ?? []).some((each) => overlap(each, stretch));
+function isLedThrough(truth: GroundTruth, region: number, interval: OracleSpan): boolean {
+  const period = truth.reigns.get(region)?.findLast(({ from }) => from < interval.to);
+  if (period === undefined || !within(interval, period)) return false;
+  return !(truth.outages.get(`pause ${period.store}`) ?? []).some((each) =>
+    overlap(each, interval),
+  );
 }
 
-function lockChecks(waited: Waited, truth: Truth): Checks {
+function lockChecks(waited: Waited, truth: GroundTruth): Checks {
   const { op, key, lockTs } = waited;
   // At a busy store, the time before the first encounter counts too, if the lock already existed.
   const isCrowded =
@@ -61,7 +63,7 @@ function lockChecks(waited: Waited, truth: Truth): Checks {
     op.calls.some((call) =>
       processorOf(truth, call.store).stays.some((stay) => isStayOf(call, stay)),
     );
-  const isMeant = (block: Call['blocks'][number]) =>
+  const isMeant = (block: OracleCall['blocks'][number]) =>
     block.key === key &&
     (lockTs ?? block.lockTs) === block.lockTs &&
     (isCrowded || block.from <= waited.to);
@@ -90,19 +92,22 @@ function lockChecks(waited: Waited, truth: Truth): Checks {
 }
 
 /** A request for several keys is one call for each Region, and only the call with this key can meet its lock. */
-function isAbout({ message }: Call['request']['sent'], key: string | null): boolean {
+function isAbout({ message }: OracleCall['request']['sent'], key: string | null): boolean {
   const request = message.type === 'txn-request' ? message.request : null;
   if (request?.type === 'get') return request.key === key;
   if (request?.type === 'prewrite') return request.mutations.some((each) => each.key === key);
   return request?.type !== 'batch-get' || request.keys.includes(key ?? '');
 }
 
-function isSameRequest(a: Call['request']['sent'], b: Call['request']['sent'] | undefined) {
+function isSameRequest(
+  a: OracleCall['request']['sent'],
+  b: OracleCall['request']['sent'] | undefined,
+) {
   const typeOf = ({ message }: typeof a) => ('request' in message ? message.request.type : null);
   return b !== undefined && typeOf(a) === typeOf(b);
 }
 
-const WAITS: Readonly<Record<Wait, (waited: Waited, truth: Truth) => Checks>> = {
+const WAITS: Readonly<Record<WaitReason, (waited: Waited, truth: GroundTruth) => Checks>> = {
   paused: (waited, { outages }) => ({
     'no node was paused all that time': [...outages].some(
       ([on, pauses]) => on.startsWith('pause ') && pauses.some((pause) => within(waited, pause)),
@@ -121,7 +126,7 @@ const WAITS: Readonly<Record<Wait, (waited: Waited, truth: Truth) => Checks>> = 
     // A failed call counts as a whole, with the backoff after it, if the leader was missing for a part of it.
     const { op } = waited;
     const since = op.backoffs.find((backoff) => overlap(backoff, waited))?.from ?? Infinity;
-    const stretches = [
+    const intervals = [
       waited,
       ...op.calls.filter(
         ({ from, to, error }) =>
@@ -129,8 +134,8 @@ const WAITS: Readonly<Record<Wait, (waited: Waited, truth: Truth) => Checks>> = 
       ),
     ];
     const whole = {
-      from: Math.min(...stretches.map(({ from }) => from)),
-      to: Math.max(...stretches.map(({ to }) => to)),
+      from: Math.min(...intervals.map(({ from }) => from)),
+      to: Math.max(...intervals.map(({ to }) => to)),
     };
     return {
       'one store led all that time': regionsOf(waited).some(
@@ -161,7 +166,7 @@ const WAITS: Readonly<Record<Wait, (waited: Waited, truth: Truth) => Checks>> = 
     return {
       'no store turned it away': refusedWith(waited, 'NotLeader', 'StaleCommand'),
       'the Region had no leader': regionsOf(waited).some((region) =>
-        truth.reigns.get(region)?.some((reign) => overlap(reign, waited)),
+        truth.reigns.get(region)?.some((period) => overlap(period, waited)),
       ),
     };
   },
@@ -196,15 +201,15 @@ const WAITS: Readonly<Record<Wait, (waited: Waited, truth: Truth) => Checks>> = 
   }),
   majority: (waited, truth) => ({
     'no store with its request led all that time': callsIn(waited).some((call) =>
-      reignsOf(call, truth).some((reign) => within(waited, reign)),
+      leaderPeriodsOf(call, truth).some((period) => within(waited, period)),
     ),
   }),
   deposed: (waited, truth) => ({
     'no store with its request had stopped leading': callsIn(waited).some((call) => {
-      const reigns = reignsOf(call, truth);
+      const reigns = leaderPeriodsOf(call, truth);
       return (
-        reigns.some((reign) => overlap(reign, call)) &&
-        !reigns.some((reign) => overlap(reign, waited))
+        reigns.some((period) => overlap(period, call)) &&
+        !reigns.some((period) => overlap(period, waited))
       );
     }),
   }),
@@ -257,21 +262,21 @@ const WAITS: Readonly<Record<Wait, (waited: Waited, truth: Truth) => Checks>> = 
   unknown: () => ({}),
 };
 
-export const flawsOfWait = (waited: Waited, truth: Truth): string[] =>
+export const flawsOfWait = (waited: Waited, truth: GroundTruth): string[] =>
   failed({
     'it lies outside the operation': waited.from <= waited.to && within(waited, waited.op),
     ...WAITS[waited.wait](waited, truth),
   }).map((flaw) => `a wait for ${waited.wait}: ${flaw}`);
 
 /** Whether the spans on the critical path cover their parent from start to end without gaps. */
-function isCovered(parent: Stretch, spans: readonly TraceSpan[]): boolean {
+function isCovered(parent: OracleSpan, spans: readonly TraceSpan[]): boolean {
   const deciding = spans.filter(({ isDeciding }) => isDeciding);
   const ends = [parent.from, ...deciding.map(({ to }) => to)];
   return deciding.every(({ from }, i) => from === ends[i]) && ends.at(-1) === parent.to;
 }
 
 /** A span may be cut short by its parent, or by the moment of the question. */
-function kindChecks(span: TraceSpan, parent: Stretch, truth: Truth): Checks {
+function kindChecks(span: TraceSpan, parent: OracleSpan, truth: GroundTruth): Checks {
   const endsAt = (to: number) => span.to === to || (span.to < to && span.to === parent.to);
   const startsAt = (at: number) =>
     span.from === at || (at < span.from && span.from === parent.from);
@@ -318,7 +323,7 @@ function kindChecks(span: TraceSpan, parent: Stretch, truth: Truth): Checks {
 }
 
 /** Whether the refusal in record `refusal` names an older version than the request in record `request`. */
-function isStoreOlder(request: number, refusal: number | null, truth: Truth): boolean {
+function isStoreOlder(request: number, refusal: number | null, truth: GroundTruth): boolean {
   const message = truth.hopAt(request)?.sent.message;
   const event = truth.records[refusal ?? -1]?.event;
   const error = event?.type === 'raftstore/request-refused' ? event.error : null;
@@ -329,7 +334,7 @@ function isStoreOlder(request: number, refusal: number | null, truth: Truth): bo
   );
 }
 
-function flawsOfSpan(span: TraceSpan, parent: Stretch, truth: Truth): string[] {
+function flawsOfSpan(span: TraceSpan, parent: OracleSpan, truth: GroundTruth): string[] {
   const { from, to, cost, children, isDeciding, facts } = span;
   const checks = {
     'it ends before it begins': from <= to,
@@ -354,7 +359,12 @@ function flawsOfSpan(span: TraceSpan, parent: Stretch, truth: Truth): string[] {
 }
 
 /** The waits on the critical path. The messages and backoffs of one retry are separate spans, but a single wait. */
-function waitsIn(spans: readonly TraceSpan[], op: Operation, truth: Truth, waits: Waited[] = []) {
+function waitsIn(
+  spans: readonly TraceSpan[],
+  op: OracleOp,
+  truth: GroundTruth,
+  waits: Waited[] = [],
+) {
   for (const { kind, cost, from, to, facts, children } of spans.filter((s) => s.isDeciding)) {
     const own = (kind === 'operation' && truth.operations.get(facts.op ?? -1)) || op;
     if (cost === null) waitsIn(children, own, truth, waits);
@@ -374,7 +384,12 @@ function waitsIn(spans: readonly TraceSpan[], op: Operation, truth: Truth, waits
 }
 
 /** A transaction's trace begins with its first operation, so only an operation's has known ends. */
-export function flawsOfTrace(trace: Trace, isOfOp: boolean, truth: Truth, now: number): string[] {
+export function flawsOfTrace(
+  trace: Trace,
+  isOfOp: boolean,
+  truth: GroundTruth,
+  now: number,
+): string[] {
   const op = truth.operations.get(trace.op);
   if (op === undefined) return ['the trace is of no operation'];
   const checks = {

@@ -4,7 +4,7 @@
 // until it is checked here.
 
 import { byType, type ByType } from '../../../base/by-type.ts';
-import type { Claim } from '../../../projections/explanations/why/answer/claims.ts';
+import type { WhyClaim } from '../../../projections/explanations/why/answer/claims.ts';
 import type { WhySubject } from '../../../projections/explanations/why/answer/subject.ts';
 import type { WhyAnswer } from '../../../projections/explanations/why/why.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -12,9 +12,9 @@ import {
   type Checks,
   overlap,
   within,
-  type Operation,
-  type Stretch,
-  type Truth,
+  type OracleOp,
+  type OracleSpan,
+  type GroundTruth,
 } from './why-oracle-truth.ts';
 import { failed, flawsOfTrace, flawsOfWait } from './why-oracle-waits.ts';
 import { safeTsChecks, isShifted, shiftChecks } from './why-oracle-safe-ts.ts';
@@ -22,16 +22,16 @@ import { ROLE_CLAIMS, unclaimedIn, usedCalls } from './why-oracle-roles.ts';
 import { QUEUE_CLAIMS } from './why-oracle-queues.ts';
 import { isOfLoad } from './journal-facts.ts';
 
-type ClaimOf<Type> = Extract<Claim, { readonly type: Type }>;
+type ClaimOf<Type> = Extract<WhyClaim, { readonly type: Type }>;
 
 /** With the default settings, a message takes at most 40 ms, and a store's work on a call a few messages more. */
 const SLOWEST_HOP = 40_000;
 const SLOWEST_CALL = 600_000;
 
 /** The calls that were sent before the operation ended. Later ones clean up in the background. */
-const callsOf = ({ calls, to }: Operation) => calls.filter(({ from }) => from < to);
+const callsOf = ({ calls, to }: OracleOp) => calls.filter(({ from }) => from < to);
 
-function calmChecks(op: Operation, truth: Truth, now: number): Checks {
+function calmChecks(op: OracleOp, truth: GroundTruth, now: number): Checks {
   const end = Math.min(op.to, now);
   const heard = callsOf(op).filter(({ to }) => to <= end);
   const faults = [...truth.outages.values()].flat();
@@ -53,7 +53,7 @@ function calmChecks(op: Operation, truth: Truth, now: number): Checks {
 }
 
 /** Runs the checks on the operation that a claim names. */
-const onOperation = (truth: Truth, op: number, check: (op: Operation) => Checks): Checks => {
+const onOperation = (truth: GroundTruth, op: number, check: (op: OracleOp) => Checks): Checks => {
   const found = truth.operations.get(op);
   return found === undefined ? { 'there is no such operation': false } : check(found);
 };
@@ -62,7 +62,7 @@ const onOperation = (truth: Truth, op: number, check: (op: Operation) => Checks)
  * A follower that reports a lock at `at` may have learned of it from its leader, which checked some time after the read
  * arrived.
  */
-const checkedSince = ({ operations }: Truth, key: string, at: number): number =>
+const checkedSince = ({ operations }: GroundTruth, key: string, at: number): number =>
   [...operations.values()]
     .flatMap(({ calls }) => calls)
     .find(
@@ -72,7 +72,10 @@ const checkedSince = ({ operations }: Truth, key: string, at: number): number =>
     )?.request.to ?? at;
 
 /** While a store works on the prewrite of an async or one-phase commit, it locks the keys in its memory. */
-const isLockedInMemory = (truth: Truth, { key, startTs, op, at }: Omit<ClaimOf<'holds'>, 'type'>) =>
+const isLockedInMemory = (
+  truth: GroundTruth,
+  { key, startTs, op, at }: Omit<ClaimOf<'holds'>, 'type'>,
+) =>
   [...truth.operations.values()]
     .filter((each) => (op ?? each.op) === each.op)
     .flatMap(({ calls }) => calls)
@@ -97,14 +100,17 @@ const PD_CHANGES = [
 ] as const;
 
 /** PD's first operator after this moment, unless something changed what it knows before that. */
-const nextAtPd = (truth: Truth, now: number) =>
+const nextAtPd = (truth: GroundTruth, now: number) =>
   PD_CHANGES.flatMap<JournalRecord>(
     (type) =>
       truth.all(type).find(({ at }) => at > now || (at === now && type === 'command/given')) ?? [],
   ).toSorted((a, b) => a.n - b.n)[0];
 
 /** A leader that dies does not lead again by being restarted. Its Region, or PD, waits for the next election. */
-function vacantUntil(truth: Truth, { on, from }: Stretch & { readonly on: string }): number {
+function vacantUntil(
+  truth: GroundTruth,
+  { on, from }: OracleSpan & { readonly on: string },
+): number {
   const ofPd = truth.all('pd/became-leader').map(({ at, id }) => ({ store: id.node, from: at }));
   const ends = [ofPd, ...truth.reigns.values()].flatMap((reigns) => {
     const i = reigns.findLastIndex((reign) => reign.from <= from);
@@ -114,7 +120,7 @@ function vacantUntil(truth: Truth, { on, from }: Stretch & { readonly on: string
 }
 
 /** For each version of a key, oldest first, whether a replica has removed it. */
-function collectedOf(key: string, truth: Truth): boolean[] {
+function collectedOf(key: string, truth: GroundTruth): boolean[] {
   const gone = new Map<unknown, boolean>();
   for (const { event } of truth.all('mvcc/write-written'))
     if (event.key === key && ['Put', 'Delete'].includes(event.writeType))
@@ -128,7 +134,7 @@ function collectedOf(key: string, truth: Truth): boolean[] {
 function isSnapshotOverlooked(
   { store, region, at, hold }: ClaimOf<'safe-ts'>,
   { blamed }: Asserted,
-  truth: Truth,
+  truth: GroundTruth,
 ): boolean {
   if (hold !== 'snapshot') return false;
   const isHeld = truth.all('network/held').some(({ event: { sent, to } }) => {
@@ -145,9 +151,9 @@ function isSnapshotOverlooked(
 }
 
 /** These claims are about the future, so they are checked again with the rest of the journal. */
-export const isForecast = ({ type }: Claim): boolean => type === 'pd-idle' || type === 'pd-due';
+export const isForecast = ({ type }: WhyClaim): boolean => type === 'pd-idle' || type === 'pd-due';
 
-const CLAIMS: ByType<Claim, Checks, [truth: Truth, now: number]> = {
+const CLAIMS: ByType<WhyClaim, Checks, [truth: GroundTruth, now: number]> = {
   'safe-ts': safeTsChecks,
   shifted: shiftChecks,
   avoided: ({ client, store, at }, { hops }) => {
@@ -178,7 +184,7 @@ const CLAIMS: ByType<Claim, Checks, [truth: Truth, now: number]> = {
     const gone = collectedOf(key, truth);
     return {
       'another number of versions is gone': gone.filter(Boolean).length === count,
-      'its newest version had another fate': gone.at(-1) === hasNewest,
+      'its newest version had another outcome': gone.at(-1) === hasNewest,
     };
   },
   wrote: (claim, truth) => {
@@ -365,20 +371,20 @@ const CLAIMS: ByType<Claim, Checks, [truth: Truth, now: number]> = {
 };
 
 /** Lists what is false about one claim at time `now`. */
-export const flawsOfClaim = (claim: Claim, truth: Truth, now: number): string[] =>
+export const flawsOfClaim = (claim: WhyClaim, truth: GroundTruth, now: number): string[] =>
   failed(byType(CLAIMS, claim, truth, now)).map(
     (flaw) => `${claim.type}: ${flaw} (${JSON.stringify(claim)})`,
   );
 
 /** The parts of an answer that assert something. */
 export interface Asserted {
-  readonly claims: readonly Claim[];
+  readonly claims: readonly WhyClaim[];
   /** The positions of the commands that the sentence, its steps and its chain cite as causes. */
   readonly blamed: readonly number[];
 }
 
 /** The operations that an answer is about. */
-function operationsOf(subject: WhySubject, truth: Truth): Operation[] {
+function operationsOf(subject: WhySubject, truth: GroundTruth): OracleOp[] {
   if (subject.type === 'operation') return [truth.operations.get(subject.op) ?? []].flat();
   if (subject.type !== 'transaction') return [];
   // A transaction that still waits for its timestamp has taken the name from any older one.
@@ -393,15 +399,15 @@ function operationsOf(subject: WhySubject, truth: Truth): Operation[] {
   );
 }
 
-const isOwnFailure = ({ op }: Operation, truth: Truth): boolean => {
+const isOwnFailure = ({ op }: OracleOp, truth: GroundTruth): boolean => {
   const outcome = truth.all('client/op-ended').find(({ event }) => event.op === op)?.event.outcome;
   if (outcome === undefined) return truth.operations.get(op)?.to !== Infinity;
   return outcome.status === 'failed' && outcome.why.type !== 'gave-up';
 };
 
 /** An answer must address its question, and must not claim only part of a wait. */
-function subjectChecks(subject: WhySubject, { claims }: Asserted, truth: Truth): Checks {
-  const has = (...types: Claim['type'][]) =>
+function subjectChecks(subject: WhySubject, { claims }: Asserted, truth: GroundTruth): Checks {
+  const has = (...types: WhyClaim['type'][]) =>
     claims.some(({ type }) => type === 'cannot-tell' || types.includes(type));
   if (subject.type === 'region') return { 'it claims no leader': has('leads', 'leaderless') };
   if (subject.type === 'member') return { 'it claims no leader': has('pd-leads') };
@@ -459,9 +465,9 @@ function subjectChecks(subject: WhySubject, { claims }: Asserted, truth: Truth):
 }
 
 /** A command cannot have held up what had ended. Only a transaction's locks outlast its operations. */
-function isBlameInTime(subject: WhySubject, { blamed }: Asserted, truth: Truth): boolean {
+function isBlameInTime(subject: WhySubject, { blamed }: Asserted, truth: GroundTruth): boolean {
   const ops = operationsOf(subject, truth);
-  const isOver = ({ transactions }: Operation) =>
+  const isOver = ({ transactions }: OracleOp) =>
     subject.type === 'operation' ||
     truth.all('client/txn-ended').some(({ event }) => transactions.has(event.startTs));
   if (ops.length === 0 || !ops.every(isOver)) return true;
@@ -472,7 +478,7 @@ function isBlameInTime(subject: WhySubject, { blamed }: Asserted, truth: Truth):
 }
 
 /** Without a fault, an operation that mostly waited for locks, or behind one that did, is held up by a request. */
-function isLockOverlooked(op: Operation, blamed: number, truth: Truth, now: number): boolean {
+function isLockOverlooked(op: OracleOp, blamed: number, truth: GroundTruth, now: number): boolean {
   const command = truth.records[blamed]?.event;
   if (command?.type !== 'command/given' || truth.outages.size > 0) return false;
   const end = Math.min(op.to, now);
@@ -486,7 +492,7 @@ function isLockOverlooked(op: Operation, blamed: number, truth: Truth, now: numb
 export const flawsOfAsserted = (
   subject: WhySubject,
   asserted: Asserted,
-  truth: Truth,
+  truth: GroundTruth,
   now: number,
 ): string[] => [
   ...asserted.claims.flatMap((claim) => flawsOfClaim(claim, truth, now)),
@@ -505,7 +511,7 @@ export function blamedIn({ brief: { reason, steps }, chain }: WhyAnswer): number
 }
 
 /** Everything that is false about an answer, or missing from it. */
-export function flawsOf(subject: WhySubject, answer: WhyAnswer, truth: Truth, now: number) {
+export function flawsOf(subject: WhySubject, answer: WhyAnswer, truth: GroundTruth, now: number) {
   const { brief, chain, claims } = answer;
   const { root } = brief.reason;
   const { trace } = brief;

@@ -14,21 +14,21 @@ import { navigate } from '../../navigation/navigate.ts';
 import { readChosen } from '../../platform/file-text.ts';
 import { closeNotice, noticesNow } from '../../platform/notices.ts';
 import type { Live } from '../../state/cluster/live.ts';
-import { keepExercise } from '../../state/library/own-exercises.ts';
+import { storeExercise } from '../../state/library/custom-exercises.ts';
 import { showNotOpened } from '../cluster-screen.ts';
-import { keepSceneText, readRun } from '../lesson/open-address.ts';
+import { storeSceneText, readRun } from '../lesson/open-address.ts';
 import { openHandIn, openScene } from '../lesson/scene-player.ts';
 import { openExperimentText } from '../open-experiment.ts';
 import { openRecording } from '../open-recording.ts';
 import { openPuzzleText } from '../puzzle-address.ts';
-import { leaveForSchedule } from '../schedule-ways.ts';
+import { leaveForSchedule } from '../open-schedule.ts';
 
 type Opener = (text: string) => Done | Promise<Done>;
 
 const openExercise: Opener = (text) => {
-  const kept = keepExercise(text);
-  if (kept.ok) navigate({ screen: 'rule', name: kept.exercise.name });
-  return kept;
+  const saved = storeExercise(text);
+  if (saved.ok) navigate({ screen: 'rule', name: saved.exercise.name });
+  return saved;
 };
 
 const openRun: Opener = (text) => {
@@ -38,9 +38,9 @@ const openRun: Opener = (text) => {
 };
 
 const openSceneText: Opener = async (text) => {
-  const kept = await keepSceneText(text);
-  if (kept.ok) openScene(kept.scene);
-  return kept;
+  const saved = await storeSceneText(text);
+  if (saved.ok) openScene(saved.scene);
+  return saved;
 };
 
 const refuseAssignment: Opener = () =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Place } from '../../navigation/route.ts';
+import type { SceneAnchor } from '../../navigation/route.ts';
 import { NO_SCENE, type SceneState } from '../../state/lesson/scene-store.ts';
 import { isAtEnd } from './deck-turns.ts';
 
@@ -15,7 +15,7 @@ const after = (steps: number, more: Partial<SceneState> = {}): SceneState =>
 
 const ASKED = after(2, { asking: true, heard: 2 });
 
-test.each<[string, SceneState, Place, string[]]>([
+test.each<[string, SceneState, SceneAnchor, string[]]>([
   ['at the first step', after(1), {}, ['prev']],
   ['while the second step plays', after(1, { phase: 'running' }), {}, []],
   ['before the first step', after(0, { phase: 'coming' }), {}, []],

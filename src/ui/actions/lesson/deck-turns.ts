@@ -1,17 +1,17 @@
 // Decides whether a press of the presenter's remote goes to the lesson embedded in a slide or to the deck around it.
 
-import type { Place } from '../../navigation/route.ts';
+import type { SceneAnchor } from '../../navigation/route.ts';
 import { stepsAt } from '../../state/lesson/scene-places.ts';
 import type { SceneState } from '../../state/lesson/scene-store.ts';
-import { isQuestionShown } from './sayings.ts';
+import { isQuestionShown } from './slide-text.ts';
 
-export type Way = 'next' | 'prev';
+export type DeckDirection = 'next' | 'prev';
 
 /** Whether the lesson has nothing more to show in this direction. Its slide begins at `start`. */
-export function isAtEnd(state: SceneState, way: Way, start: Place): boolean {
+export function isAtEnd(state: SceneState, direction: DeckDirection, start: SceneAnchor): boolean {
   const { scene, steps, phase, hastens, touched } = state;
   if (scene === null || phase === 'coming' || phase === 'running') return false;
-  if (way === 'next')
+  if (direction === 'next')
     return phase === 'failed' || (steps.length === scene.script.length && !hastens && !touched);
   const hasAsked = isQuestionShown(state) && start.question === undefined;
   return steps.length <= stepsAt(scene, start) && !hasAsked;

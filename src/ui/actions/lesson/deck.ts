@@ -3,40 +3,41 @@
 
 import { FIELDS, hasModifier, isInside, listenToKeys, PAGE_KEYS } from '../../navigation/keys.ts';
 import { isEmbedded, routeNow } from '../../navigation/navigate.ts';
-import type { Place } from '../../navigation/route.ts';
+import type { SceneAnchor } from '../../navigation/route.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
-import { isAtEnd, type Way } from './deck-turns.ts';
+import { isAtEnd, type DeckDirection } from './deck-turns.ts';
 import { nextStep, playScene } from './scene-player.ts';
-import { hasFailed, step } from './talk-steps.ts';
-import { toggleBlack, useTalk } from './talk.ts';
+import { hasFailed, step } from './presentation-steps.ts';
+import { toggleBlack, usePresentation } from './presentation.ts';
 
 /** A screen that handles its own steps, because it shows no live cluster. */
-interface OwnSteps {
+interface SteppedScreen {
   /** Whether the screen is still loading and cannot handle a press yet. */
   readonly isComing: boolean;
   readonly enter: (end: 'first' | 'last') => void;
   /** Returns whether the screen handled the press. */
-  readonly take: (way: Way) => boolean;
+  readonly take: (direction: DeckDirection) => boolean;
 }
 
 /** Undefined until the frame has joined the deck. */
-let shown: Live | OwnSteps | null | undefined;
+let shown: Live | SteppedScreen | null | undefined;
 /** The position at which the URL opened the lesson. */
-let start: Place = {};
+let start: SceneAnchor = {};
 /** Until a deck says where to begin, the parent page may be an article, so Loom keeps handling the keys. */
 let hasDeck = false;
 /** The end from which the deck entered the slide, kept until the lesson can go there. */
 let entry: 'first' | 'last' | null = null;
 let hasPlayed = false;
 /** A press that the deck sent before it received `ready`. The lesson was already visible, so the press counts. */
-let earlyPress: Way | null = null;
+let earlyPress: DeckDirection | null = null;
 
 /** These messages reveal nothing, so they may go to a parent of any origin. */
-const tell = (word: Way | 'ready' | 'taken'): void => parent.postMessage({ loom: word }, '*');
+const postToDeck = (word: DeckDirection | 'ready' | 'taken'): void =>
+  parent.postMessage({ loom: word }, '*');
 
-const ownSteps = (): OwnSteps | null => (shown && 'take' in shown ? shown : null);
+const steppedScreen = (): SteppedScreen | null => (shown && 'take' in shown ? shown : null);
 
 export const isInDeck = (): boolean => hasDeck;
 
@@ -46,33 +47,33 @@ export function stayInDeck(): void {
 }
 
 /** Call it with whatever the frame shows, or with null for an error, before the audience can see it. */
-export function joinDeck(next: Live | OwnSteps | null): void {
+export function joinDeck(next: Live | SteppedScreen | null): void {
   const hasJoined = shown !== undefined;
   shown = next;
-  if (hasJoined && hasDeck && ownSteps()) settle();
+  if (hasJoined && hasDeck && steppedScreen()) settle();
   if (hasJoined || !isEmbedded()) return;
   const route = routeNow();
   if (route.screen === 'scene') start = route.place ?? {};
-  addEventListener('message', hear);
+  addEventListener('message', onMessage);
   listenToKeys('deck', (event) => {
-    const way = hasDeck && !hasModifier(event) ? wayOf(event) : undefined;
-    return way === undefined ? null : () => turn(way);
+    const direction = hasDeck && !hasModifier(event) ? directionOf(event) : undefined;
+    return direction === undefined ? null : () => turn(direction);
   });
   useScene.subscribe(({ phase }, before) => {
     if (hasDeck && phase !== before.phase) settle();
   });
-  tell(hasDeck ? 'taken' : 'ready');
+  postToDeck(hasDeck ? 'taken' : 'ready');
 }
 
-const ARROWS: Readonly<Record<string, Way>> = { ArrowRight: 'next', ArrowLeft: 'prev' };
+const ARROWS: Readonly<Record<string, DeckDirection>> = { ArrowRight: 'next', ArrowLeft: 'prev' };
 
 /** A focused control keeps the arrow keys but not the page keys, because it would otherwise trap the remote. */
-function wayOf(event: KeyboardEvent): Way | undefined {
+function directionOf(event: KeyboardEvent): DeckDirection | undefined {
   const needsArrows = isInside(event, `${FIELDS}, [role="slider"], [role="grid"]`);
   return PAGE_KEYS[event.key] ?? (needsArrows ? undefined : ARROWS[event.key]);
 }
 
-function hear({ source, data }: MessageEvent<{ readonly loom?: unknown } | null>): void {
+function onMessage({ source, data }: MessageEvent<{ readonly loom?: unknown } | null>): void {
   if (source !== parent) return;
   const word = data?.loom;
   if (word === 'first' || word === 'last') {
@@ -89,21 +90,21 @@ function hear({ source, data }: MessageEvent<{ readonly loom?: unknown } | null>
 }
 
 /** A lesson that is still loading does not respond, so that the deck can leave one that never loads. */
-function isComing(): boolean {
+function isLoading(): boolean {
   const { scene, phase } = useScene.getState();
-  return ownSteps()?.isComing ?? (scene !== null && phase === 'coming');
+  return steppedScreen()?.isComing ?? (scene !== null && phase === 'coming');
 }
 
 /** Responds to the deck, and moves the lesson to the end from which the deck entered. */
 function settle(): void {
-  const own = ownSteps();
+  const own = steppedScreen();
   // Enter before the picture appears, so that the audience does not glimpse the ending.
   if (own !== null && entry !== null) {
     own.enter(entry);
     entry = null;
   }
-  if (isComing()) return;
-  tell('taken');
+  if (isLoading()) return;
+  postToDeck('taken');
   const state = useScene.getState();
   const { scene, phase } = state;
   if (entry === null || scene === null) return;
@@ -114,27 +115,27 @@ function settle(): void {
   if (!isThere) playScene(scene, place).catch(reportFailure);
 }
 
-function turn(way: Way): void {
-  if (!shown || ('session' in shown && hasFailed(shown))) tell(way);
-  else if (!isComing()) tell(take(shown, way) ? 'taken' : way);
+function turn(direction: DeckDirection): void {
+  if (!shown || ('session' in shown && hasFailed(shown))) postToDeck(direction);
+  else if (!isLoading()) postToDeck(take(shown, direction) ? 'taken' : direction);
 }
 
 /** Returns whether Loom handled the press. */
-function take(live: Live | OwnSteps, way: Way): boolean {
+function take(live: Live | SteppedScreen, direction: DeckDirection): boolean {
   const state = useScene.getState();
   const { scene } = state;
-  if (useTalk.getState().black) toggleBlack();
-  else if ('take' in live) return live.take(way);
-  else if (scene === null) return takeInMoment(live, way);
-  else if (isAtEnd(state, way, start)) return false;
-  else step(live, way);
+  if (usePresentation.getState().black) toggleBlack();
+  else if ('take' in live) return live.take(direction);
+  else if (scene === null) return takeInMoment(live, direction);
+  else if (isAtEnd(state, direction, start)) return false;
+  else step(live, direction);
   return true;
 }
 
 /** A moment has no last step, so one press starts playback and the next one leaves the slide. */
-function takeInMoment({ session, source }: Live, way: Way): boolean {
+function takeInMoment({ session, source }: Live, direction: DeckDirection): boolean {
   source.lookBack.backToNow();
-  if (way === 'prev' || hasPlayed || session.state().playing) {
+  if (direction === 'prev' || hasPlayed || session.state().playing) {
     session.stop();
     return false;
   }

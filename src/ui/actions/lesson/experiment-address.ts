@@ -12,7 +12,7 @@ import { t } from '../../../language/translate.ts';
 import { builtInExperiment, EXPERIMENT_IDS } from '../../../lessons/experiments/all.ts';
 import { newExperiment } from '../../../lessons/experiments/new-experiment.ts';
 import { series } from '../../../projections/state/format.ts';
-import { offerFile } from '../say-done.ts';
+import { download } from '../report-and-save.ts';
 import { print } from '../../navigation/address.ts';
 import { oncePerVisit } from '../../navigation/navigate.ts';
 import { copy, offerFileInstead } from '../../platform/copy.ts';
@@ -59,7 +59,7 @@ export function experimentAt(source: string): Promise<FoundExperiment> {
 /** A `typed` script is saved as it is, with its comments. */
 export async function saveExperiment(experiment: Experiment, typed?: string): Promise<void> {
   const { writeExperimentText } = await import('../../../experiments/experiment-text.ts');
-  offerFile(typed ?? writeExperimentText(experiment), `${experiment.id}.yaml`, 'application/yaml');
+  download(typed ?? writeExperimentText(experiment), `${experiment.id}.yaml`, 'application/yaml');
 }
 
 export function shareExperiment(experiment: Experiment): void {

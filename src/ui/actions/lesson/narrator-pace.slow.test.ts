@@ -3,8 +3,8 @@
 
 import { expect, test } from 'vitest';
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
-import { firstVisit, pressNext, tourNow } from '../../../testing/harness/drivers/visitor.ts';
-import { LEARN_SPEED } from './learn-time.ts';
+import { firstVisit, pressNext, tourNow } from '../../../testing/harness/drivers/new-user.ts';
+import { LESSON_SPEED } from './lesson-speed.ts';
 import { speedFor } from './narrator-pace.ts';
 import { sampled } from '../../../testing/harness/whole-matrix.ts';
 
@@ -16,15 +16,17 @@ async function play(seed: number) {
   const shown: { what: string; ms: number; hadButton: boolean }[] = [];
   let clicks = 0;
   while (tourNow(lab).step.type !== 'end' && lab.now() < 60_000) {
-    const told = narrate(lab.world, lab.conductor.now);
-    if (shown.at(-1)?.what !== told.what) shown.push({ what: told.what, ms: 0, hadButton: false });
+    const narration = narrate(lab.world, lab.conductor.now);
+    if (shown.at(-1)?.what !== narration.what)
+      shown.push({ what: narration.what, ms: 0, hadButton: false });
     const sentence = shown.at(-1)!;
     if ((await pressNext(lab)) !== null) {
       clicks += 1;
       sentence.hadButton = true;
       continue;
     }
-    const speed = told.pace === 'rest' ? LEARN_SPEED : speedFor(lab.world, told, sentence.ms);
+    const speed =
+      narration.pace === 'rest' ? LESSON_SPEED : speedFor(lab.world, narration, sentence.ms);
     await lab.pass(Math.round((speed * FRAME_MS) / 1000));
     sentence.ms += FRAME_MS;
   }

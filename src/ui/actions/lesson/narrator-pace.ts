@@ -4,17 +4,17 @@
 
 import { LONGEST_FRAME_MS } from '../../../browser/protocol/pace.ts';
 import { lengthInLetters } from '../../../language/text-width.ts';
-import { isAlive } from '../../../projections/topics/cluster/questions.ts';
+import { isAlive } from '../../../projections/topics/cluster/selectors.ts';
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
-import { isRoutine } from '../../../projections/pictures/cluster/message-look.ts';
+import { isRoutine } from '../../../projections/pictures/cluster/message-style.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { ReplayPart } from '../../state/cluster/replay-pace.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { hasJustActed } from '../act-in-past.ts';
-import { isDefaultSpeed } from './learn-time.ts';
+import { isDefaultSpeed } from './lesson-speed.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
-import type { Told } from '../../../projections/explanations/narrator/told.ts';
+import type { Narration } from '../../../projections/explanations/narrator/narration.ts';
 
 /** These speeds are in virtual time per real second. A message takes about 30 ms. */
 const WATCHING: Micros = 70_000;
@@ -34,7 +34,7 @@ const REPLAY_ON_MS = 2000;
 /** A replay continues this long after an action ends, so that its last messages arrive. */
 const AFTERMATH: Micros = 60_000;
 
-export function readingMs({ what, then }: Told): number {
+export function readingMs({ what, then }: Narration): number {
   const letters = lengthInLetters(what) + lengthInLetters(then ?? '');
   return Math.min(Math.max(READ_MS.least, letters * READ_MS.perLetter), READ_MS.most);
 }
@@ -43,30 +43,30 @@ export function readingMs({ what, then }: Told): number {
  * Applies the same pacing to a replay. A replay knows how long the sentence stays true, so it can skip the idle time
  * after an action.
  */
-export function partsFor(told: Told, from: Micros, until: Micros): ReplayPart[] {
+export function partsFor(current: Narration, from: Micros, until: Micros): ReplayPart[] {
   const read = Math.min(until, from + WHILE_READ);
-  const to = told.pace === 'rest' ? Math.min(until, read + AFTERMATH) : until;
+  const to = current.pace === 'rest' ? Math.min(until, read + AFTERMATH) : until;
   const wallMs = Math.min(REPLAY_ON_MS, ((to - read) * 1000) / WATCHING);
-  const reading = { from, to: read, wallMs: readingMs(told) };
+  const reading = { from, to: read, wallMs: readingMs(current) };
   return to > read ? [reading, { from: read, to, wallMs }] : [reading];
 }
 
 /** The speed for a sentence that has been on the screen for `shownMs`. */
-export function speedFor(world: World, told: Told, shownMs: number): Micros {
-  const readMs = readingMs(told);
+export function speedFor(world: World, current: Narration, shownMs: number): Micros {
+  const readMs = readingMs(current);
   if (shownMs < readMs) return Math.round((WHILE_READ * 1000) / readMs);
   const isMoving =
-    told.pace === 'watch' ||
+    current.pace === 'watch' ||
     world.flights.some(
       (flight) => flight.message.type === 'raft' && !isRoutine(flight) && isAlive(world, flight.to),
     );
-  const haste = 2 ** (Math.max(0, shownMs - readMs - OLD_MS) / 1000);
-  return Math.min(FASTEST, Math.round((isMoving ? WATCHING : WAITING) * haste));
+  const factor = 2 ** (Math.max(0, shownMs - readMs - OLD_MS) / 1000);
+  return Math.min(FASTEST, Math.round((isMoving ? WATCHING : WAITING) * factor));
 }
 
 /** Starts pacing, and returns a function that stops it. A program's commands affect the pace only with `followsAll`. */
 export function paceByNarrator({ session, source }: Live, { followsAll = false } = {}): () => void {
-  let told: { readonly what: string; readonly shownMs: number; readonly seenAt: number } | null =
+  let current: { readonly what: string; readonly shownMs: number; readonly seenAt: number } | null =
     null;
   const look = (): void => {
     const { speed, autoPace, playground } = session.state();
@@ -74,19 +74,19 @@ export function paceByNarrator({ session, source }: Live, { followsAll = false }
       autoPace &&
       playground === null &&
       isDefaultSpeed(speed) &&
-      (followsAll || told !== null || hasJustActed());
+      (followsAll || current !== null || hasJustActed());
     const narration = mayPace ? narrate(source.live, session.shownAt()) : null;
     if (narration === null || narration.pace === 'rest') {
-      told = null;
+      current = null;
       return session.setTempo(null);
     }
     const now = wallClock.now();
     // Pauses and slow frames do not count, or time would race ahead after them.
     const shownMs =
-      told?.what === narration.what
-        ? told.shownMs + Math.min(now - told.seenAt, LONGEST_FRAME_MS)
+      current?.what === narration.what
+        ? current.shownMs + Math.min(now - current.seenAt, LONGEST_FRAME_MS)
         : 0;
-    told = { what: narration.what, shownMs, seenAt: now };
+    current = { what: narration.what, shownMs, seenAt: now };
     return session.setTempo(
       shownMs < ENDLESS_MS ? speedFor(source.live, narration, shownMs) : null,
     );

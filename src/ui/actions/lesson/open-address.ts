@@ -9,12 +9,12 @@ import { isCurrent, type Navigation } from '../../navigation/navigate.ts';
 import { refuseAddress } from '../cluster-screen.ts';
 import { t } from '../../../language/translate.ts';
 import { sceneNamed } from '../../state/library/known-scenes.ts';
-import { keepScene, wouldReplace } from '../../state/library/own-scenes.ts';
+import { storeScene, wouldReplace } from '../../state/library/custom-scenes.ts';
 import { fetchBeside } from '../../platform/read-body.ts';
 import { playScene, showHandIn } from './scene-player.ts';
 import { hasThread } from './scene-threads.ts';
 
-type Found = Read<{ readonly scene: Scene }>;
+type SceneResult = Read<{ readonly scene: Scene }>;
 
 /** Starts the scene or hand-in for this history entry, unless it is already running. */
 export async function openAddress({ route, visit, by }: Navigation): Promise<void> {
@@ -51,24 +51,24 @@ export function readRun(text: string): Read<{ readonly scene: Scene; readonly ha
 }
 
 /** Parses a scene file and stores it. A single error rejects the whole file. */
-export async function keepSceneText(text: string): Promise<Found> {
-  const { readSceneText } = await import('../../../scenes/scene-text.ts');
+export async function storeSceneText(text: string): Promise<SceneResult> {
+  const { readSceneText } = await import('../../../scenes/scene-yaml.ts');
   const read = readSceneText(text);
-  return read.ok ? { ok: true, scene: keepScene(read.scene) } : read;
+  return read.ok ? { ok: true, scene: storeScene(read.scene) } : read;
 }
 
-export async function sceneAt(source: string, isReturn: boolean): Promise<Found> {
+export async function sceneAt(source: string, isReturn: boolean): Promise<SceneResult> {
   if (isSceneLink(source)) return linkedScene(source, isReturn);
   if (!/[/.]/.test(source)) return sceneNamed(source);
   const file = await fetchBeside(source, 'lesson');
   if (!file.ok) return file;
-  const kept = await keepSceneText(file.text);
+  const kept = await storeSceneText(file.text);
   return kept.ok ? kept : refuse(t('{name}: {reason}', { name: file.shown, reason: kept.reason }));
 }
 
-function linkedScene(link: string, isReturn: boolean): Found {
+function linkedScene(link: string, isReturn: boolean): SceneResult {
   const read = readSceneLink(link);
   // Reloading an old tab must not undo a change that another tab made to the lesson.
   if (!read.ok || (isReturn && wouldReplace(read.scene))) return read;
-  return { ok: true, scene: keepScene(read.scene) };
+  return { ok: true, scene: storeScene(read.scene) };
 }

@@ -8,8 +8,8 @@ import {
   useNavigation,
   type Navigation,
 } from '../../navigation/navigate.ts';
-import { kindOf, type Route } from '../../navigation/route.ts';
-import type { Way } from './item-list.ts';
+import { routeKindOf, type Route } from '../../navigation/route.ts';
+import type { NavLink } from './exit-links.ts';
 
 let opened: { readonly visit: string; readonly from: Navigation } | null = null;
 
@@ -20,9 +20,9 @@ export function openExercise(route: Route): void {
 }
 
 /** Returns the back link for the current exercise, or null if it was opened from a list or by URL. */
-export function backFromExercise(): Way | null {
+export function backFromExercise(): NavLink | null {
   if (opened === null || !isCurrent(opened.visit)) return null;
   const { from } = opened;
-  const words = kindOf(from.route) === 'cluster' ? t('Your cluster') : t('Lesson');
+  const words = routeKindOf(from.route) === 'cluster' ? t('Your cluster') : t('Lesson');
   return { words, go: () => revisit(from) };
 }

@@ -2,19 +2,23 @@
 // 26, for a height of 720.
 
 import { expect, test } from 'vitest';
-import { sayText } from '../../../scenes/scene-words.ts';
+import { renderSceneText } from '../../../scenes/scene-words.ts';
 import { SCENES } from '../../../lessons/catalogue.ts';
-import { inLanguage, type Text } from '../../../language/authored.ts';
-import { isFigure, named, replacesCluster } from '../../../projections/pictures/views/names.ts';
+import { inLanguage, type LocalizedText } from '../../../language/authored.ts';
+import {
+  isFigure,
+  resolveView,
+  replacesCluster,
+} from '../../../projections/pictures/views/names.ts';
 import {
   arrangeFigure,
   arrangeKeys,
   CLUSTER_WORDS,
-  fitted,
-  SMALLEST_TYPE,
-  type Saying,
+  fitFonts,
+  MIN_FONT_SIZE,
+  type SlideText,
 } from './present-layout.ts';
-import { optionLines } from './sayings.ts';
+import { optionLines } from './slide-text.ts';
 
 const SCREENS = [
   { width: 1280, height: 600 },
@@ -23,17 +27,17 @@ const SCREENS = [
 ];
 
 /** Replace each placeholder with a value of typical length. */
-const text = (words: Text): string =>
-  sayText(inLanguage(words).replaceAll(/\{\{.*?\}\}/g, '12'), {});
+const text = (words: LocalizedText): string =>
+  renderSceneText(inLanguage(words).replaceAll(/\{\{.*?\}\}/g, '12'), {});
 
 test.each(SCENES.map((scene) => [scene.id, scene] as const))('%s can be read', (_, scene) => {
-  const tooLong = (saying: Saying, step: number): Saying[] => {
+  const tooLong = (saying: SlideText, step: number): SlideText[] => {
     const picture = scene.script[step]?.picture ?? scene.picture ?? null;
     const arrange = isFigure(picture) ? arrangeFigure : arrangeKeys;
     const fits = SCREENS.every((screen) =>
-      replacesCluster(named(picture).view)
-        ? fitted(saying, arrange(screen).words).fits
-        : fitted(saying, CLUSTER_WORDS).fits,
+      replacesCluster(resolveView(picture).view)
+        ? fitFonts(saying, arrange(screen).words).fits
+        : fitFonts(saying, CLUSTER_WORDS).fits,
     );
     return fits ? [] : [saying];
   };
@@ -54,5 +58,5 @@ test.each(SCENES.map((scene) => [scene.id, scene] as const))('%s can be read', (
     return [...said, ...tooLong(question, i - 1), ...tooLong(question, i)];
   });
   expect(found).toEqual([]);
-  expect(SMALLEST_TYPE).toBe(26);
+  expect(MIN_FONT_SIZE).toBe(26);
 });

@@ -3,13 +3,13 @@
 // large one.
 
 import { unbreakablePieces } from '../../../language/line-breaks.ts';
-import type { Stretch } from '../../../scenes/scene-words.ts';
+import type { SceneTextSpan } from '../../../scenes/scene-words.ts';
 import type { Box } from '../../drawing/geometry.ts';
 import { textWidth, wrapped } from '../../../language/text-width.ts';
 import type { Size } from '../../components/use-size.ts';
 
 /** The smallest font size at a height of 720. Its capitals span 15 arc minutes from six picture heights away. */
-export const SMALLEST_TYPE = 26;
+export const MIN_FONT_SIZE = 26;
 
 const MARGIN = 48;
 const TOP = 40;
@@ -23,7 +23,7 @@ export const CLUSTER_WORDS: Box = { x: MARGIN, y: TOP, width: 372, height: 490 }
 export const CORNER_WORDS: Box = { ...CLUSTER_WORDS, height: 330 };
 
 /** The keys picture uses font size 13, which this scales up to the minimum for a projector. */
-const KEYS_SCALE = SMALLEST_TYPE / 13;
+const KEYS_SCALE = MIN_FONT_SIZE / 13;
 const KEYS_WORDS = 420;
 
 /** Lays out text on the left and the keys picture, in its own units, on the right. */
@@ -48,16 +48,16 @@ export function arrangeFigure(screen: Size) {
 }
 
 /** The text shown at one time: a headline, with sentences or answers below it. */
-export interface Saying {
+export interface SlideText {
   /** The same text as the only entry in `lines`, split into segments with their markup. */
-  readonly stretches?: readonly Stretch[];
+  readonly stretches?: readonly SceneTextSpan[];
   readonly head: string | null;
   readonly lines: readonly string[];
   /** A question's answer options, which correspond to the first entries in `lines`. */
   readonly options?: readonly { readonly id: string; readonly isChosen: boolean }[];
 }
 
-export interface Fitted {
+export interface FontFit {
   readonly head: number;
   readonly line: number;
   /** False if the text does not fit even at the smallest font size. */
@@ -70,7 +70,7 @@ const SIZES = [
   [42, 32],
   [38, 30],
   [34, 28],
-  [30, SMALLEST_TYPE],
+  [30, MIN_FONT_SIZE],
 ] as const;
 
 export const LINE_HEIGHT = 1.26;
@@ -78,10 +78,10 @@ export const LINE_HEIGHT = 1.26;
 export const LINE_GAP = 0.4;
 
 /** Returns the largest font sizes at which the text fits its box. */
-export function fitted(
-  { head, lines }: Saying,
+export function fitFonts(
+  { head, lines }: SlideText,
   { width, height }: Pick<Box, 'width' | 'height'>,
-): Fitted {
+): FontFit {
   for (const [headSize, lineSize] of SIZES) {
     const heads = head === null ? 0 : wrapped(head, headSize * 1.04, width).length;
     const rows = lines.map((line) => wrapped(line, lineSize, width).length);
@@ -92,5 +92,5 @@ export function fitted(
     const broad = words.every((word) => textWidth(word, headSize, true) <= width);
     if (needed <= height && broad) return { head: headSize, line: lineSize, fits: true };
   }
-  return { head: 30, line: SMALLEST_TYPE, fits: false };
+  return { head: 30, line: MIN_FONT_SIZE, fits: false };
 }

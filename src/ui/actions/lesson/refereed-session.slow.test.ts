@@ -18,7 +18,7 @@ import { SceneRun } from '../../../scenes/scene-run.ts';
 import { sceneOf } from '../../../testing/harness/drivers/figure-runs.ts';
 import { WorldSource } from '../../state/cluster/world-source.ts';
 import { showReferee } from '../../state/lesson/referee-store.ts';
-import { allActions } from '../table/table.ts';
+import { allActions } from '../table/action-table.ts';
 import { refereedSession } from './refereed-session.ts';
 import { watchChallenge } from '../../state/lesson/watch-challenge.ts';
 
@@ -91,7 +91,7 @@ test.each(BUILT_IN.filter(({ challenge }) => challenge).map(({ id }) => id))(
     const first = VERBS.flatMap(({ word }) => after(`${word} `).slice(0, 8));
     expect([...after(''), ...first, ...first.flatMap(after)].filter(isForbidden)).toEqual([]);
     const actions = allActions({ session, source });
-    expect(actions.some(({ thing }) => thing?.type === 'node')).toBe(true);
+    expect(actions.some(({ entity }) => entity?.type === 'node')).toBe(true);
     expect(
       actions
         .filter(

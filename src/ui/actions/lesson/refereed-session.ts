@@ -5,11 +5,11 @@ import type { SceneSession } from '../../../browser/page/scene-session.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { lineRefused } from '../../../lab/verbs/refusals.ts';
 import type { Referee } from '../../../scenes/referee.ts';
-import type { Watch } from '../../state/lesson/referee-store.ts';
+import type { RefereeWatcher } from '../../state/lesson/referee-store.ts';
 
 interface Refereed {
   readonly on: SceneSession;
-  readonly referee: Watch | null;
+  readonly referee: RefereeWatcher | null;
 }
 
 const kind = 'challenge-forbids';

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
 import { actionsOf } from '../../../sim/actions.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
-import { firstVisit, pressNext, tourNow } from '../../../testing/harness/drivers/visitor.ts';
+import { firstVisit, pressNext, tourNow } from '../../../testing/harness/drivers/new-user.ts';
 import { sampled } from '../../../testing/harness/whole-matrix.ts';
 import { staticSession } from '../../app/static-page.ts';
 import { noticesNow } from '../../platform/notices.ts';

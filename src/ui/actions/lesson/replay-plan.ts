@@ -1,16 +1,16 @@
 // Plans a narrated replay of a run. The replay starts just before the first action, leaves time to read each headline,
 // and skips Loom's setup and the idle time between actions.
 
-import type { Told } from '../../../projections/explanations/narrator/told.ts';
+import type { Narration } from '../../../projections/explanations/narrator/narration.ts';
 import { foldRecord } from '../../../projections/fold/fold.ts';
-import type { Kept } from '../../../projections/fold/past.ts';
+import type { RetainedRecords } from '../../../projections/fold/world-history.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { hasLoad } from '../../../projections/topics/cluster/questions.ts';
+import { hasLoad } from '../../../projections/topics/cluster/selectors.ts';
 import { actionsOf, type RunAction } from '../../../sim/actions.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { Live } from '../../state/cluster/live.ts';
-import type { Story } from '../../state/cluster/look-back.ts';
-import { hasActions } from '../../state/cluster/readings.ts';
+import type { StoryExtent } from '../../state/cluster/look-back.ts';
+import { hasActions } from '../../state/cluster/world-queries.ts';
 import type { ReplayPart } from '../../state/cluster/replay-pace.ts';
 import { narration } from '../../state/view/narration.ts';
 import { partsFor, readingMs } from './narrator-pace.ts';
@@ -20,7 +20,7 @@ export interface ReplayPlan {
   readonly parts: readonly ReplayPart[];
   /** The time of each action in the replay. */
   readonly actions: readonly Micros[];
-  readonly story: Story;
+  readonly story: StoryExtent;
 }
 
 /** The replay opens on a nearly frozen view of the cluster just before the first action. */
@@ -32,7 +32,7 @@ const THINNING = 200;
 
 interface Headline {
   readonly at: Micros;
-  readonly told: Told;
+  readonly narration: Narration;
   readonly isLoaded: boolean;
 }
 
@@ -41,10 +41,10 @@ export const isUnfinished = ({ source }: Live): boolean =>
   hasLoad(source.live) || narration(source.live, source.liveAt()).pace !== 'rest';
 
 /** The rates in a traffic headline change constantly, so only a different bottleneck counts as a new headline. */
-const gistOf = ({ what, claims }: Told): string =>
+const gistOf = ({ what, claims }: Narration): string =>
   claims.flatMap((claim) => (claim.type === 'traffic' ? claim.limit.type : []))[0] ?? what;
 
-const actionsIn = (records: Kept): RunAction[] =>
+const actionsIn = (records: RetainedRecords): RunAction[] =>
   actionsOf(
     records.flatMap(({ at, event, mark }) =>
       event.type === 'command/given'
@@ -65,18 +65,18 @@ function headlinesIn({ session }: Live, world: World, from: Micros, to: Micros):
   for (let at = from; at < to;) {
     for (let next = ahead(0); next && next.at <= at; next = ahead(0)) foldRecord(world, next);
     first ??= world.records;
-    const told = narration(world, at, broken);
-    const last = headlines.at(-1)?.told;
-    if (last === undefined || gistOf(last) !== gistOf(told))
-      headlines.push({ at, told, isLoaded: hasLoad(world) });
+    const narrated = narration(world, at, broken);
+    const last = headlines.at(-1)?.narration;
+    if (last === undefined || gistOf(last) !== gistOf(narrated))
+      headlines.push({ at, narration: narrated, isLoaded: hasLoad(world) });
     at = ahead(Math.floor((world.records - first) / THINNING))?.at ?? to;
   }
   return headlines;
 }
 
-function paced({ at, told, isLoaded }: Headline, to: Micros): ReplayPart[] {
-  if (!isLoaded) return partsFor(told, at, to);
-  const wallMs = Math.max(readingMs(told), Math.min(LOAD_MS_MAX, (to - at) / 1000));
+function paced({ at, narration, isLoaded }: Headline, to: Micros): ReplayPart[] {
+  if (!isLoaded) return partsFor(narration, at, to);
+  const wallMs = Math.max(readingMs(narration), Math.min(LOAD_MS_MAX, (to - at) / 1000));
   return [{ from: at, to, wallMs }];
 }
 

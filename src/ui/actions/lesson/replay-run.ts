@@ -5,7 +5,7 @@ import { t } from '../../../language/translate.ts';
 import { routeNow } from '../../navigation/navigate.ts';
 import { showNotice } from '../../platform/notices.ts';
 import type { Live } from '../../state/cluster/live.ts';
-import { hasActions } from '../../state/cluster/readings.ts';
+import { hasActions } from '../../state/cluster/world-queries.ts';
 import { closeSide } from '../../state/selection/panels.ts';
 import { select, showStatus } from '../../state/selection/viewer-store.ts';
 import { planReplay, playPlan } from './replay-plan.ts';

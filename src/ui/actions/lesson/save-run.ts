@@ -12,15 +12,15 @@ import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { actionsOf } from '../../../sim/actions.ts';
 import { isPhoneNow } from '../../components/use-size.ts';
 import { isCurrent, openHelp, useNavigation } from '../../navigation/navigate.ts';
-import { closeNotice, showNotice, updateNotice, type Notice } from '../../platform/notices.ts';
+import { closeNotice, showNotice, updateNotice, type PageNotice } from '../../platform/notices.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { openEditor } from '../../state/library/editor-store.ts';
-import { freeSceneId, keepScene } from '../../state/library/own-scenes.ts';
+import { freeSceneId, storeScene } from '../../state/library/custom-scenes.ts';
 import { REFUSED, useViewer } from '../../state/selection/viewer-store.ts';
 import { viewNow } from '../../state/view/use-view.ts';
 import { cutOf } from '../act-in-past.ts';
-import { offerFile } from '../say-done.ts';
+import { download } from '../report-and-save.ts';
 import { sceneText } from './scene-file.ts';
 import { openScene } from './scene-player.ts';
 
@@ -36,7 +36,7 @@ async function withProgress(
   saving?.abort();
   const controller = new AbortController();
   saving = controller;
-  const notice: Notice = {
+  const notice: PageNotice = {
     topic: 'saving',
     icon: 'slow',
     tone: 'replication',
@@ -89,7 +89,7 @@ export function saveAsLesson(live: Live): Promise<void> {
     );
     if (!made?.ok) return made;
     // The id is chosen only now, because another tab may have taken one during the replay.
-    const scene = keepScene({ ...made.scene, id: freeSceneId(ID_STEM) });
+    const scene = storeScene({ ...made.scene, id: freeSceneId(ID_STEM) });
     // If the user has moved on to another screen, do not navigate away from it.
     if (isCurrent(visit)) await openSaved(scene);
     else
@@ -112,7 +112,7 @@ export function saveAsDemo({ session }: Live): Promise<void> {
     if (!made?.ok) return made;
     // A browser adds a number to a name that is taken, and Playwright would not find `loom.spec (1).ts`.
     const name = `loom-${made.hash.slice(0, 6)}.spec.ts`;
-    offerFile(made.text, name, 'text/plain');
+    download(made.text, name, 'text/plain');
     const saved = t('Saved {name}. Install Loom and Playwright, then run “npx playwright test”.', {
       name,
     });

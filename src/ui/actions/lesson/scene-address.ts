@@ -6,10 +6,10 @@ import type { Scene } from '../../../scenes/scene-format.ts';
 import { writeSceneLink } from '../../../scenes/scene-link.ts';
 import { print } from '../../navigation/address.ts';
 import { replaceRoute, routeNow, useNavigation } from '../../navigation/navigate.ts';
-import type { Place } from '../../navigation/route.ts';
+import type { SceneAnchor } from '../../navigation/route.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { isOwn } from '../../state/library/own-scenes.ts';
-import { isQuestionShown } from './sayings.ts';
+import { isCustomScene } from '../../state/library/custom-scenes.ts';
+import { isQuestionShown } from './slide-text.ts';
 import { placeNow } from '../../state/lesson/scene-places.ts';
 import { addressOf } from '../../platform/public-address.ts';
 
@@ -39,13 +39,14 @@ function writePlace(): void {
 /** Other browsers do not have a custom scene, so its link contains the whole scene. */
 function sourceOf(scene: Scene): Read<{ readonly source: string }> {
   // The editor's preview also counts as custom, although it is not stored.
-  if (!isOwn(scene.id) && routeNow().screen !== 'editor') return { ok: true, source: scene.id };
+  if (!isCustomScene(scene.id) && routeNow().screen !== 'editor')
+    return { ok: true, source: scene.id };
   const made = writeSceneLink(scene);
   return made.ok ? { ok: true, source: made.fragment } : made;
 }
 
 /** Returns a URL that opens the scene at `place`. */
-export function sceneAddress(scene: Scene, place: Place): Read<{ readonly address: string }> {
+export function sceneAddress(scene: Scene, place: SceneAnchor): Read<{ readonly address: string }> {
   const made = sourceOf(scene);
   if (!made.ok) return made;
   return { ok: true, address: addressOf(print({ screen: 'scene', source: made.source, place })) };

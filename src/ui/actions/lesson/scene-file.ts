@@ -1,10 +1,10 @@
 // Saves a lesson as the file that its author would edit.
 
 import type { Scene } from '../../../scenes/scene-format.ts';
-import { offerFile } from '../say-done.ts';
+import { download } from '../report-and-save.ts';
 
 export const sceneText = async (scene: Scene): Promise<string> =>
-  (await import('../../../scenes/scene-text.ts')).writeSceneText(scene);
+  (await import('../../../scenes/scene-yaml.ts')).writeSceneText(scene);
 
 export const saveScene = (scene: Scene): void =>
-  void sceneText(scene).then((text) => offerFile(text, `${scene.id}.yaml`));
+  void sceneText(scene).then((text) => download(text, `${scene.id}.yaml`));

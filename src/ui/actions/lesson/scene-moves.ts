@@ -2,12 +2,12 @@
 // once, and the figure shows that run. Once the handle stops, the scene's own thread plays them too, so that the timeline
 // and events agree.
 
-import type { Scene, Handle } from '../../../scenes/scene-format.ts';
-import { forkOf, playMoves, tryOf, withMove, type Move } from '../../../scenes/scene-try.ts';
+import type { Scene, TryHandle } from '../../../scenes/scene-format.ts';
+import { forkOf, playMoves, tryOf, withMove, type HandleMove } from '../../../scenes/scene-try.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
 import { setScene, tryShown, useScene } from '../../state/lesson/scene-store.ts';
-import { replay } from './scene-player.ts';
-import { inTurn, setDrawn, shownThread, stateOf, type Thread } from './scene-threads.ts';
+import { replayScene } from './scene-player.ts';
+import { inTurn, setDrawn, shownThread, threadState, type Thread } from './scene-threads.ts';
 import { triesOf } from './scene-tries.ts';
 import { postpone } from '../../clock/timers.ts';
 import type { Cancel } from '../../clock/wall-clock.ts';
@@ -32,7 +32,7 @@ export function expectHandle(name: string): void {
     triesOf(state.scene, state.steps.length - 1).playAhead(state.moves, name);
 }
 
-export function moveHandle(move: Move): void {
+export function moveHandle(move: HandleMove): void {
   const state = useScene.getState();
   const tried = tryShown(state);
   if (tried === null) return;
@@ -47,7 +47,7 @@ export function moveHandle(move: Move): void {
 
 /** Flips a handle whose first value is off, and whose second is on. */
 export function toggleHandle(
-  { name, values: [off = '', on = ''] }: Handle,
+  { name, values: [off = '', on = ''] }: TryHandle,
   looksOn: boolean,
 ): void {
   // The picture lags behind a move, so the last move is more reliable than what is drawn.
@@ -63,7 +63,7 @@ async function follow(handle: string): Promise<void> {
   if (thread === null || scene === null) return;
   const step = steps.length - 1;
   const tries = triesOf(scene, step);
-  let drawn = stateOf(thread).drawnMoves;
+  let drawn = threadState(thread).drawnMoves;
   for (let { moves } = useScene.getState(); moves !== drawn; { moves } = useScene.getState()) {
     const tried = await tries.play(moves);
     const state = useScene.getState();
@@ -80,10 +80,10 @@ async function follow(handle: string): Promise<void> {
 
 function catchUp(thread: Thread, scene: Scene, step: number): void {
   void inTurn(thread, async () => {
-    const state = stateOf(thread);
+    const state = threadState(thread);
     if (state.tried === null || tryShown(state) === null) return;
     setDrawn(thread, false);
-    const { done } = await replay(thread, scene, forkOf(scene, step));
+    const { done } = await replayScene(thread, scene, forkOf(scene, step));
     await playMoves(thread.on.lab, tryOf(scene, step), state.drawnMoves, done.at(-1)?.bound ?? {});
     thread.left = await thread.on.standing();
     setDrawn(thread, true);

@@ -2,7 +2,7 @@
 // Navigating away only pauses a thread, so Back and Forward restore the scene. The user's own cluster is paused the same
 // way while a scene is shown.
 
-import type { SceneSession, Standing } from '../../../browser/page/scene-session.ts';
+import type { SceneSession, SceneClock } from '../../../browser/page/scene-session.ts';
 import { openSceneSession } from '../../../browser/page/session.ts';
 import type { SceneRun } from '../../../scenes/scene-run.ts';
 import {
@@ -12,13 +12,13 @@ import {
   routeNow,
   useNavigation,
 } from '../../navigation/navigate.ts';
-import { kindOf } from '../../navigation/route.ts';
+import { routeKindOf } from '../../navigation/route.ts';
 import { startFrames } from '../../state/cluster/frame-loop.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { NO_SCENE, setScene, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import { reportFailure, setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { WorldSource } from '../../state/cluster/world-source.ts';
-import { showReferee, type Watch } from '../../state/lesson/referee-store.ts';
+import { showReferee, type RefereeWatcher } from '../../state/lesson/referee-store.ts';
 import { closeSheet } from '../../state/selection/panels.ts';
 
 export interface Thread {
@@ -32,12 +32,12 @@ export interface Thread {
   /** Null until the script has begun, and for a hand-in. */
   run: SceneRun | null;
   /** The cluster's time and command count after the scene's last step. */
-  left: Standing;
+  left: SceneClock;
   /** The step that the scene is at, or on its way to. */
   step: number;
   /** Whether the user went back to a question. */
   steppedBack: boolean;
-  referee: Watch | null;
+  referee: RefereeWatcher | null;
   /** The task in progress, which the next task waits for. */
   turn: Promise<unknown>;
 }
@@ -51,7 +51,7 @@ let shown: Thread | null = null;
 let home: Live | null = null;
 let isHomeDrawn = false;
 let stopFrames = (): void => undefined;
-let giveLabBack = (): void => undefined;
+let releaseLab = (): void => undefined;
 /** The newest request for a thread, while that thread starts. */
 let starting: { readonly visit: string } | null = null;
 
@@ -60,7 +60,7 @@ export const shownThread = (): Thread | null => shown;
 export const hasThread = (visit: string): boolean =>
   threads.has(visit) || starting?.visit === visit;
 
-export const stateOf = (thread: Thread): SceneState =>
+export const threadState = (thread: Thread): SceneState =>
   thread === shown ? useScene.getState() : thread.paused;
 
 /** Updates a thread's state. Work that finishes after the user has left must not change the scene now on screen. */
@@ -106,7 +106,7 @@ function pause(): void {
   if (thread === null) return;
   thread.paused = useScene.getState();
   shown = null;
-  giveLabBack();
+  releaseLab();
   showReferee(null);
   setScene(NO_SCENE);
   const hasFailed = useViewer.getState().failure !== null;
@@ -121,7 +121,7 @@ function show(thread: Thread): void {
   threads.delete(thread.visit);
   threads.set(thread.visit, thread);
   shown = thread;
-  giveLabBack = thread.takeLab();
+  releaseLab = thread.takeLab();
   setViewer({ selection: null, tool: null, region: null, view: null, said: null });
   setViewer({ panelOpen: false });
   closeSheet();
@@ -138,7 +138,7 @@ function end(thread: Thread): void {
 }
 
 /** Evicts hand-ins and lessons that were only watched first, because both can be restored without loss. */
-function makeRoom(): void {
+function evictThread(): void {
   const paused = [...threads.values()];
   const holdsWork = ({ paused: { touched, handIn }, referee }: Thread): boolean =>
     handIn === null && (touched || referee?.hasActions() === true);
@@ -155,16 +155,16 @@ export async function startThread(first: (thread: Thread) => SceneState): Promis
   const request = { visit };
   starting = request;
   const { on, takeLab } = await openSceneSession(pageSearch());
-  const isWanted = starting === request && isCurrent(visit);
+  const isNeeded = starting === request && isCurrent(visit);
   if (starting === request) starting = null;
-  if (!isWanted) {
+  if (!isNeeded) {
     on.close();
     return null;
   }
   pause();
   const replaced = threads.get(visit);
   if (replaced !== undefined) end(replaced);
-  makeRoom();
+  evictThread();
   const thread: Thread = {
     visit,
     on,
@@ -190,7 +190,7 @@ export function drawClusters(own: Live): void {
   isHomeDrawn = true;
   onVisit(({ visit }) => {
     const thread = threads.get(visit);
-    const kind = kindOf(routeNow());
+    const kind = routeKindOf(routeNow());
     // Traffic is too expensive to keep running while another page hides it.
     const rests = kind === 'scene' || (kind === 'page' && own.session.state().cluster?.isTraffic);
     const isHome = thread === undefined && !rests;

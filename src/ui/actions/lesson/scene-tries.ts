@@ -7,16 +7,16 @@ import {
   tryOf,
   withMove,
   withRecordsBefore,
-  type Move,
-  type Tried,
+  type HandleMove,
+  type TryResult,
 } from '../../../scenes/scene-try.ts';
 
 interface Tries {
   readonly scene: Scene;
   readonly step: number;
-  play(moves: readonly Move[]): Promise<Tried>;
+  play(moves: readonly HandleMove[]): Promise<TryResult>;
   /** Plays this handle's other positions, the nearest first, until the next call of `play`. */
-  playAhead(moves: readonly Move[], handle: string): void;
+  playAhead(moves: readonly HandleMove[], handle: string): void;
 }
 
 /** Each run holds a whole world, so the oldest ones are dropped beyond this many. */
@@ -38,9 +38,9 @@ function newTries(scene: Scene, step: number): Tries {
   }));
   // A failure is reported by the first move, which waits for the same promise.
   started.catch(() => (thread = current = null));
-  const kept = new Map<string, Promise<Tried>>();
+  const kept = new Map<string, Promise<TryResult>>();
   let turn = 0;
-  const runOf = (moves: readonly Move[]): Promise<Tried> => {
+  const runOf = (moves: readonly HandleMove[]): Promise<TryResult> => {
     const key = JSON.stringify(moves);
     const run =
       kept.get(key) ??
@@ -52,13 +52,13 @@ function newTries(scene: Scene, step: number): Tries {
     if (kept.size > KEPT_MAX) kept.delete(kept.keys().next().value ?? '');
     return run;
   };
-  const playAhead = async (moves: readonly Move[], name: string): Promise<void> => {
+  const playAhead = async (moves: readonly HandleMove[], name: string): Promise<void> => {
     const tried = tryOf(scene, step);
     const handle = tried.handles.find((each) => each.name === name);
     if (handle === undefined || tried.from === undefined) return;
     const { values, start } = handle;
     const at = values.indexOf(moves.find((move) => move.name === name)?.value ?? start ?? '');
-    const away = (value: Move['value']): number => Math.abs(values.indexOf(value) - at);
+    const away = (value: HandleMove['value']): number => Math.abs(values.indexOf(value) - at);
     const mine = ++turn;
     for (const value of values.toSorted((a, b) => away(a) - away(b)))
       if (turn === mine && current === tries) await runOf(withMove(tried, moves, { name, value }));

@@ -7,7 +7,7 @@ import { useAttempt } from '../../state/lesson/referee-store.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { clock } from '../../../projections/state/format.ts';
-import { offerFile } from '../say-done.ts';
+import { download } from '../report-and-save.ts';
 import { saveScene } from './scene-file.ts';
 import { placeNow } from '../../state/lesson/scene-places.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
@@ -59,7 +59,7 @@ export function copyMoment(
       import('../../../lab/recording/recording-format.ts'),
     ]);
     const read = readLink(fragment);
-    if (read.ok) offerFile(writeRecording(read.moment.recording, read.moment.hash), RECORDING_FILE);
+    if (read.ok) download(writeRecording(read.moment.recording, read.moment.hash), RECORDING_FILE);
     else showStatus('share', read.reason, true);
   };
   return copy({

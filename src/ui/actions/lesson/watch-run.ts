@@ -4,7 +4,7 @@
 import { endingOf } from '../../../experiments/run-ending.ts';
 import { readRecording, refuse } from '../../../lab/recording/recording-format.ts';
 import { paragraph, t } from '../../../language/translate.ts';
-import type { Actor } from '../../../projections/topics/wording/voice.ts';
+import type { Actor } from '../../../projections/topics/wording/perspective.ts';
 import type { Recording } from '../../../sim/recording.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { actingInPast } from '../act-in-past.ts';
@@ -13,7 +13,7 @@ import { showNotice } from '../../platform/notices.ts';
 import { showSide } from '../../state/selection/panels.ts';
 import { SPEEDS, stopOf } from '../../state/selection/speed.ts';
 import type { Selection } from '../../state/selection/viewer-store.ts';
-import { NO_SCENE, type RunNote, type Watched } from '../../state/lesson/scene-store.ts';
+import { NO_SCENE, type RunNote, type WatchedRun } from '../../state/lesson/scene-store.ts';
 import { inTurn, startThread, update, type Thread } from './scene-threads.ts';
 
 interface RunToWatch {
@@ -51,7 +51,7 @@ function noteOn({ on: { session }, source }: Thread, run: RunToWatch): Omit<RunN
 }
 
 /** The note closes when the user starts another history, where it may no longer be true. */
-function showNote(thread: Thread, watched: Watched, run: RunToWatch): void {
+function showNote(thread: Thread, watched: WatchedRun, run: RunToWatch): void {
   const { source } = thread;
   const { history } = source;
   const close = (): void => {
@@ -74,7 +74,7 @@ function cue({ on: { session }, source }: Thread, at: Micros): void {
 export async function watchRun(run: RunToWatch): Promise<void> {
   const { recording, name, actor, at } = run;
   const chart = useNavigation.getState();
-  const watched: Watched = { name, span: spanFor(run), note: null, leave: () => revisit(chart) };
+  const watched: WatchedRun = { name, span: spanFor(run), note: null, leave: () => revisit(chart) };
   navigate({ screen: 'watch', from: chart.route });
   const thread = await startThread(({ on, source }) => ({
     ...NO_SCENE,

@@ -12,10 +12,10 @@ import { WorldSource } from '../../state/cluster/world-source.ts';
 import { useDialog } from '../../state/selection/dialogs.ts';
 import { usePalette } from '../../state/selection/palette-store.ts';
 import { usePanels } from '../../state/selection/panels.ts';
-import { useFormWanted } from '../../state/selection/things.ts';
-import { useViewer, type Target } from '../../state/selection/viewer-store.ts';
+import { useFormRequest } from '../../state/selection/entities.ts';
+import { useViewer, type Entity } from '../../state/selection/viewer-store.ts';
 import { perform, type Action } from './action.ts';
-import { actionByShortcut, actionsOn, generalActions } from './table.ts';
+import { actionByShortcut, actionsOn, generalActions } from './action-table.ts';
 import { distanceActions } from './zone-actions.ts';
 
 const UNAVAILABLE = 'unavailable';
@@ -29,9 +29,9 @@ async function after(script: string, settings = {}): Promise<Live> {
   return { session, source: new WorldSource(session) };
 }
 
-const node = (id: string): Target => ({ type: 'node', node: id });
-const key = (name: string): Target => ({ type: 'key', key: name });
-const link = (from: string, to: string, both: boolean): Target => ({
+const node = (id: string): Entity => ({ type: 'node', node: id });
+const key = (name: string): Entity => ({ type: 'key', key: name });
+const link = (from: string, to: string, both: boolean): Entity => ({
   type: 'link',
   from,
   to,
@@ -42,10 +42,10 @@ const effectOf = ({ unavailable, line, commands }: Action) =>
   unavailable === undefined ? (line ?? commands?.map(printCommand).join('; ')) : UNAVAILABLE;
 const byLabel = (actions: Action[]) =>
   Object.fromEntries(actions.map((it) => [it.label.replaceAll('\u00a0', ' '), effectOf(it)]));
-const offers = (live: Live, thing: Target) => byLabel(actionsOn(live, thing));
+const offers = (live: Live, entity: Entity) => byLabel(actionsOn(live, entity));
 
-function choose(live: Live, label: string, thing?: Target) {
-  const actions = thing ? actionsOn(live, thing) : generalActions(live);
+function choose(live: Live, label: string, entity?: Entity) {
+  const actions = entity ? actionsOn(live, entity) : generalActions(live);
   const action = actions.find((each) => each.label === label);
   perform(live, must(action, label));
   return useViewer.getState();
@@ -117,7 +117,7 @@ test('a link’s actions keep its two directions apart', async () => {
   });
 });
 
-test('a held message offers its own fate, and that of messages like it', async () => {
+test('a held message offers its own outcome, and that of messages like it', async () => {
   const live = await after('hold MsgHeartbeat to s3; wait 300ms');
   const id = live.source.world.flights.find(({ heldAt }) => heldAt !== null)?.id ?? '';
   expect(offers(live, { type: 'message', id })).toMatchObject({
@@ -133,7 +133,7 @@ test('a held message offers its own fate, and that of messages like it', async (
 
 test('a Region’s neighbors are those in key order', async () => {
   const live = await after('split g; wait 2s; split p; wait 2s');
-  const middle: Target = { type: 'region', region: 1005 };
+  const middle: Entity = { type: 'region', region: 1005 };
   expect(offers(live, middle)).toMatchObject({
     'Merge into Region 1001': 'merge r1005 r1001',
     'Merge into Region 1': 'merge r1005 r1',
@@ -150,7 +150,7 @@ test('a Region’s neighbors are those in key order', async () => {
 
 test('a key’s actions treat it as the kind that it is', async () => {
   const live = await after(`${ACCOUNTS}; put bob 5; wait 1s`);
-  const raw: Target = { type: 'key', key: 'bob', space: 'raw' };
+  const raw: Entity = { type: 'key', key: 'bob', space: 'raw' };
   expect(offers(live, key('bob'))).toMatchObject({
     Read: 'read bob',
     'Split here': 'try split bob',
@@ -160,9 +160,9 @@ test('a key’s actions treat it as the kind that it is', async () => {
   expect(offers(live, raw)).toMatchObject({ Read: 'get bob', Versions: UNAVAILABLE });
 
   choose(live, 'Write', raw);
-  expect(useFormWanted.getState().pair).toEqual({ key: 'bob', value: '5', isRaw: true });
+  expect(useFormRequest.getState().pair).toEqual({ key: 'bob', value: '5', isRaw: true });
   choose(live, 'Write', key('bob'));
-  expect(useFormWanted.getState().pair).toEqual({ key: 'bob', value: '20', isRaw: false });
+  expect(useFormRequest.getState().pair).toEqual({ key: 'bob', value: '20', isRaw: false });
 
   expect(choose(live, 'Move money', key('bob')).draft).toMatchObject({ from: 'bob', to: 'cat' });
   expect(choose(live, 'Move money', key('cat')).draft).toMatchObject({ from: 'cat', to: 'ann' });
@@ -257,7 +257,7 @@ test('the keys that need no target do what the manual lists', async () => {
 test('an action opens the dialog, panel, tool or screen that it names', async () => {
   const live = await after('wait 1ms');
   const teachers = (page: string) => ({ route: { screen: 'teachers', page } });
-  const cases: [string, { getState(): object }, object, Target?][] = [
+  const cases: [string, { getState(): object }, object, Entity?][] = [
     ['Export…', useDialog, { open: 'export' }],
     ['New cluster', useDialog, { open: 'new-cluster' }],
     ['All clusters and recordings', useDialog, { open: 'clusters' }],
@@ -282,8 +282,8 @@ test('an action opens the dialog, panel, tool or screen that it names', async ()
     ['Assignments', useNavigation, teachers('assignments')],
     ['Gradebook', useNavigation, teachers('gradebook')],
   ];
-  for (const [label, store, state, thing] of cases) {
-    choose(live, label, thing);
+  for (const [label, store, state, entity] of cases) {
+    choose(live, label, entity);
     expect(store.getState(), label).toMatchObject(state);
   }
 });

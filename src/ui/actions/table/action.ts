@@ -1,9 +1,9 @@
 // Defines a user action, which is described once and shared by the action bars, menus, palette and keyboard.
 
-import type { Cost } from '../../../projections/topics/status/cost-words.ts';
+import type { LossCost } from '../../../projections/topics/status/cost-words.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { IconName } from '../../components/icon.tsx';
-import { showStatus, type Target, type Tool } from '../../state/selection/viewer-store.ts';
+import { showStatus, type Entity, type Tool } from '../../state/selection/viewer-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
 
 /** The menus that are not tied to an entity. `page` holds actions that have their own button in a wide window. */
@@ -30,7 +30,7 @@ export interface Action {
   readonly under?: readonly string[];
   /** The icon of those submenus, if not that of their first action. */
   readonly underIcon?: IconName;
-  readonly thing?: Target;
+  readonly entity?: Entity;
   /** On a bar, actions with the same value here are collapsed into one button, such as “Merge into…”. */
   readonly choiceOf?: string;
   /** A description of the action, shown on hover. */
@@ -56,7 +56,7 @@ export interface Action {
   /** Keeps the menu open afterward, so that the user sees the switch change. */
   readonly staysOpen?: boolean;
   /** Computed only when the action is hovered or listed. */
-  readonly cost?: () => Cost | null;
+  readonly cost?: () => LossCost | null;
   readonly run: (live: Live) => void;
 }
 

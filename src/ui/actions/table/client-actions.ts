@@ -2,7 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import { AMOUNT } from '../../../projections/explanations/actions/money-offers.ts';
-import { isAlive, nextTransaction } from '../../../projections/topics/cluster/questions.ts';
+import { isAlive, nextTransaction } from '../../../projections/topics/cluster/selectors.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { txnOf } from '../../../projections/topics/transactions/transaction.ts';
@@ -14,9 +14,9 @@ import { tellersOf } from '../move-money.ts';
 import { pinsNow } from '../../state/view/use-view.ts';
 import { inMore, type Action } from './action.ts';
 import { openTrace } from '../open-trace.ts';
-import { byTool, ON_BAR, section, whyActions, type Entries } from './thing-action.ts';
+import { byTool, ON_BAR, section, whyActions, type ActionDefs } from './entity-action.ts';
 
-export function clientEntries(world: World, client: NodeId): Entries {
+export function clientEntries(world: World, client: NodeId): ActionDefs {
   const pinned = pinsNow();
   const tellers = pinned.length < 2 ? [] : tellersOf(world, pinned);
   const teller = tellers.find((each) => each.client === client);
@@ -62,15 +62,15 @@ export function clientEntries(world: World, client: NodeId): Entries {
 export function transactionActions(world: World, startTs: number): Action[] {
   const txn = txnOf(world, startTs);
   if (txn === null) return [];
-  const thing = { type: 'transaction', startTs } as const;
+  const entity = { type: 'transaction', startTs } as const;
   const { name, client, phase, endedAt } = txn;
   const ifCommitting =
     phase === 'open'
       ? undefined
       : t('The commit of {name} is under way, and only its client can stop it.', { name });
   return [
-    ...section(thing, ON_BAR, {
-      kill: byTool(world, 'kill', thing, {
+    ...section(entity, ON_BAR, {
+      kill: byTool(world, 'kill', entity, {
         label: t('Kill {name}', { name: client }),
         title: t('Kill {client}, the client of {name}', { client, name }),
         unavailable: isAlive(world, client) ? undefined : t('{name} is down.', { name: client }),
@@ -83,8 +83,8 @@ export function transactionActions(world: World, startTs: number): Action[] {
         unavailable: endedAt === null ? ifCommitting : t('{name} is over.', { name }),
       },
     }),
-    ...whyActions(thing, t('transaction {name}', { name })),
-    ...section(thing, inMore(t('Show')), {
+    ...whyActions(entity, t('transaction {name}', { name })),
+    ...section(entity, inMore(t('Show')), {
       trace: {
         label: t('Open the trace'),
         title: t('Open the trace of {name}', { name }),

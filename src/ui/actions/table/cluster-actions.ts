@@ -2,13 +2,13 @@
 
 import type { SessionState } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
-import { beginTalk } from '../lesson/talk.ts';
+import { startPresenting } from '../lesson/presentation.ts';
 import { openDialog } from '../../state/selection/dialogs.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { startOver } from '../cluster-files.ts';
 import { toggleTraffic } from '../open-traffic.ts';
-import { undoStartOver } from '../say-done.ts';
+import { undoStartOver } from '../report-and-save.ts';
 import type { Action } from './action.ts';
 import { clusterChanges } from './cluster-changes.ts';
 import { chooseRecording } from '../files/take-file.ts';
@@ -64,7 +64,7 @@ const presentAction = (): Action => ({
   label: t('Present'),
   title: t('Present on a projector'),
   icon: 'stage',
-  run: beginTalk,
+  run: startPresenting,
 });
 
 const ownClusterActions = (canUndo: boolean): Action[] => [

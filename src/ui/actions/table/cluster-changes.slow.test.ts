@@ -4,9 +4,9 @@
 import { expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
-import type { Lab } from '../../../lab/lab.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
 import { costOfLosing } from '../../../projections/topics/status/availability.ts';
-import { membersIn, storesOf } from '../../../projections/topics/cluster/questions.ts';
+import { membersIn, storesOf } from '../../../projections/topics/cluster/selectors.ts';
 import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
 import { isJoint } from '../../../projections/state/membership.ts';
 import { costWords } from '../../../projections/topics/status/cost-words.ts';
@@ -15,17 +15,17 @@ import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { clusterChanges } from './cluster-changes.ts';
 import { nodeActions } from './node-actions.ts';
 import { regionActions } from './region-actions.ts';
-import { commandsOf, lossOf } from '../tool-work.ts';
+import { commandsOf, lossOf } from '../tool-commands.ts';
 
 const START = ["wait until {leader('r1')}", 'wait 1s'];
 
-async function labAfter(lines: readonly string[]): Promise<Lab> {
+async function labAfter(lines: readonly string[]): Promise<ClusterLab> {
   const lab = await labOf(2, { clients: 1 });
   await runAll(lab, [...START, ...lines]);
   return lab;
 }
 
-async function use(lab: Lab, tool: 'kill' | 'pause' | 'cut' | 'retire', node: string) {
+async function use(lab: ClusterLab, tool: 'kill' | 'pause' | 'cut' | 'retire', node: string) {
   for (const command of commandsOf(lab.world, tool, { type: 'node', node }) ?? [])
     expect((await lab.give(command)).ok).toBe(true);
 }
@@ -100,7 +100,7 @@ const SITUATIONS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** For each Region, whether it commits a write once elections have had their time. */
-async function commitsIn(lab: Lab): Promise<boolean[]> {
+async function commitsIn(lab: ClusterLab): Promise<boolean[]> {
   await lab.run('wait 4s');
   const commits = () => mapRegions(lab.world).map(({ id }) => lab.world.regions[id]?.applied ?? 0);
   const before = commits();

@@ -2,38 +2,38 @@
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { pdLeader } from '../../../projections/topics/cluster/pd-group.ts';
-import { mendAll } from '../../../projections/topics/network/broken.ts';
+import { repairAll } from '../../../projections/topics/network/active-faults.ts';
 import { needsPdWords } from '../../../projections/topics/pd/pd-group-words.ts';
 import { untilChange } from '../../../projections/state/until-change.ts';
 import type { StableWorld, World } from '../../../projections/state/world.ts';
 import { nextClient } from '../../../sim/commands/nodes.ts';
 import { type NodeId } from '../../../tikv/ids.ts';
-import { statusOf } from '../../state/cluster/readings.ts';
+import { nodeStatusOf } from '../../state/cluster/world-queries.ts';
 import { freshSeed } from '../fresh-seed.ts';
 import { goToBank } from '../open-bank.ts';
-import { give } from '../touch.ts';
+import { issueAll } from '../apply-tool.ts';
 import type { Action } from './action.ts';
 import { noClient } from '../key-requests.ts';
-import type { Entry } from './thing-action.ts';
+import type { ActionDef } from './entity-action.ts';
 import { tryActions, tryEntry } from './try-actions.ts';
 import { switchStaleReads } from '../../../projections/explanations/actions/offer.ts';
 import { advice } from '../../../projections/topics/wording/advice.ts';
 
-type Offer = Pick<Action, 'hint' | 'commands' | 'unavailable'>;
+type Availability = Pick<Action, 'hint' | 'commands' | 'unavailable'>;
 
 /** A lesson keeps its own cluster, so it does not offer the bank. */
 export function clusterChanges(world: World, isInScene: boolean): Action[] {
   const heading = t('Change the cluster');
-  const change = (id: string, entry: Entry & Partial<Pick<Action, 'place'>>): Action => ({
+  const change = (id: string, entry: ActionDef & Partial<Pick<Action, 'place'>>): Action => ({
     id,
     place: 'cluster',
     section: 'change',
     heading,
-    run: (live) => give(live, entry.commands ?? []),
+    run: (live) => issueAll(live, entry.commands ?? []),
     ...entry,
   });
   const loading = Object.values(world.clients).find(({ load }) => load !== null)?.node;
-  const repairs = mendAll(world);
+  const repairs = repairAll(world);
   const hasStaleReads = world.settings['resolved-ts.enable'];
   const bank = change('bank', {
     label: t('Open the bank'),
@@ -87,16 +87,16 @@ export function clusterChanges(world: World, isInScene: boolean): Action[] {
       place: 'own',
       keywords: ['reseed', 'random', 'chance'],
       verbs: ['reseed'],
-      run: (live) => give(live, [{ type: 'reseed', seed: freshSeed() }]),
+      run: (live) => issueAll(live, [{ type: 'reseed', seed: freshSeed() }]),
     }),
   ];
 }
 
 const clientOf = (world: StableWorld): NodeId | undefined =>
-  Object.keys(world.clients).find((client) => statusOf(world, client) === 'up');
+  Object.keys(world.clients).find((client) => nodeStatusOf(world, client) === 'up');
 
-const stop = (world: StableWorld, client: NodeId): Offer =>
-  statusOf(world, client) === 'up'
+const stop = (world: StableWorld, client: NodeId): Availability =>
+  nodeStatusOf(world, client) === 'up'
     ? { commands: [{ type: 'load-stop', client }] }
     : {
         unavailable: paragraph([
@@ -109,7 +109,7 @@ const hasOldVersions = untilChange(({ transactions }) =>
   Object.values(transactions.versions).some((keys) => keys.some(({ writes }) => writes.length > 1)),
 );
 
-function collect(world: StableWorld): Offer {
+function collect(world: StableWorld): Availability {
   const client = clientOf(world);
   if (client === undefined) return { unavailable: noClient() };
   if (pdLeader(world) === null) return { unavailable: needsPdWords(world) };
@@ -130,7 +130,7 @@ function collect(world: StableWorld): Offer {
   };
 }
 
-function addClient({ clients }: World): Offer {
+function addClient({ clients }: World): Availability {
   const node = nextClient(Object.keys(clients));
   if (node === null) return { unavailable: t('The cluster has all the clients it can have.') };
   return { commands: [{ type: 'join', node, labels: [] }] };

@@ -4,17 +4,17 @@
 import { paragraph, t } from '../../../language/translate.ts';
 import { kindOfKey } from '../../../projections/explanations/actions/key-kinds.ts';
 import { isInTransaction } from '../../../projections/explanations/actions/obstacles.ts';
-import { valueIn } from '../../../projections/topics/clients/unseen.ts';
+import { valueIn } from '../../../projections/topics/clients/other-key-space.ts';
 import { mapRegions, regionAt } from '../../../projections/topics/cluster/region-map.ts';
 import { isListComplete, keysIn } from '../../../projections/pictures/cluster/replica-keys.ts';
 import { listed, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { versionsOfKey } from '../../../projections/topics/transactions/key-home.ts';
+import { versionsOfKey } from '../../../projections/topics/transactions/key-lookup.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { showRead } from '../show-read.ts';
-import { setViewer, useViewer, type KeyThing } from '../../state/selection/viewer-store.ts';
+import { setViewer, useViewer, type KeyEntity } from '../../state/selection/viewer-store.ts';
 import { PINS_MAX, withoutPin, withPins } from '../../state/view/pins.ts';
 import {
   accountNames,
@@ -23,17 +23,17 @@ import {
   ifNoFreeClient,
   noClient,
 } from '../key-requests.ts';
-import { openForm } from '../touch.ts';
+import { openForm } from '../apply-tool.ts';
 import { inMore, type Action } from './action.ts';
 import { lookAtRows } from '../open-inside.ts';
-import { ON_BAR, section, whyActions, type Entries, type Entry } from './thing-action.ts';
-import { thingName } from './thing-name.ts';
+import { ON_BAR, section, whyActions, type ActionDefs, type ActionDef } from './entity-action.ts';
+import { entityName } from './entity-name.ts';
 import { tryEntry } from './try-actions.ts';
 import { nextClient } from '../../../sim/commands/nodes.ts';
 import { actAll } from '../tools.ts';
 
-export function keyActions(world: World, thing: KeyThing): Action[] {
-  const { key, space } = thing;
+export function keyActions(world: World, entity: KeyEntity): Action[] {
+  const { key, space } = entity;
   const name = shown(key);
   const { pinned } = useViewer.getState();
   const ifUnwritten =
@@ -44,7 +44,7 @@ export function keyActions(world: World, thing: KeyThing): Action[] {
     pinned.length >= PINS_MAX
       ? t('{count} keys are pinned already.', { count: PINS_MAX })
       : ifUnwritten;
-  const pin: Entry = pinned.includes(key)
+  const pin: ActionDef = pinned.includes(key)
     ? {
         label: t('Unpin'),
         title: t('Unpin {name}', { name }),
@@ -60,13 +60,13 @@ export function keyActions(world: World, thing: KeyThing): Action[] {
         run: () => setViewer(withPins(key)),
       };
   return [
-    ...section(thing, ON_BAR, {
-      ...writeAndRead(world, thing),
-      move: moveEntry(world, thing),
-      'split-here': splitEntry(world, thing),
+    ...section(entity, ON_BAR, {
+      ...writeAndRead(world, entity),
+      move: moveEntry(world, entity),
+      'split-here': splitEntry(world, entity),
     }),
-    ...whyActions(thing, thingName(world, thing)),
-    ...section(thing, inMore(t('Show')), {
+    ...whyActions(entity, entityName(world, entity)),
+    ...section(entity, inMore(t('Show')), {
       versions: {
         label: t('Versions'),
         title: t('Versions of {key}', { key: name }),
@@ -82,15 +82,15 @@ export function keyActions(world: World, thing: KeyThing): Action[] {
         label: t('Look inside'),
         title: t('Look at the rows of {name} inside a store', { name }),
         icon: 'disk',
-        run: () => lookAtRows(thing),
+        run: () => lookAtRows(entity),
       },
     }),
-    ...staleReadActions(world, thing),
-    ...section(thing, inMore(t('Show')), { pin: space === 'raw' ? null : pin }),
+    ...staleReadActions(world, entity),
+    ...section(entity, inMore(t('Show')), { pin: space === 'raw' ? null : pin }),
   ];
 }
 
-function writeAndRead(world: World, { key, space }: KeyThing): Entries {
+function writeAndRead(world: World, { key, space }: KeyEntity): ActionDefs {
   const name = shown(key);
   const client = clientToAsk(world);
   const write = { label: t('Write'), title: t('Write {name}…', { name }), icon: 'send' } as const;
@@ -132,7 +132,7 @@ function writeAndRead(world: World, { key, space }: KeyThing): Entries {
 }
 
 /** Prefers adding a client to restarting a dead one, whose locks may be what the read is meant to find. */
-function byNewReader({ clients }: World, request: ClientRequest): Pick<Entry, 'run' | 'verbs'> {
+function byNewReader({ clients }: World, request: ClientRequest): Pick<ActionDef, 'run' | 'verbs'> {
   const added = nextClient(Object.keys(clients));
   const client = added ?? 'c1';
   const start: Command =
@@ -143,12 +143,12 @@ function byNewReader({ clients }: World, request: ClientRequest): Pick<Entry, 'r
   };
 }
 
-export function staleReadActions(world: World, thing: KeyThing): Action[] {
-  const { key, space } = thing;
+export function staleReadActions(world: World, entity: KeyEntity): Action[] {
+  const { key, space } = entity;
   const client = clientToAsk(world);
   if (client === undefined || (space === 'raw' && !world.samples.raw.includes(key))) return [];
   const name = shown(key);
-  const entry = (isBound: boolean, label: string, title: string): Entry => {
+  const entry = (isBound: boolean, label: string, title: string): ActionDef => {
     const read = { type: 'stale', store: null, agoMs: 3000, isBound } as const;
     const request = { type: 'read', keys: [key], at: null, read } as const;
     const hint = paragraph([
@@ -164,7 +164,7 @@ export function staleReadActions(world: World, thing: KeyThing): Action[] {
     };
   };
   const under = [t('Other stale reads')];
-  return section(thing, inMore(t('Stale read')), {
+  return section(entity, inMore(t('Stale read')), {
     'read-stale': entry(
       false,
       t('Read as of 3\u00a0s ago'),
@@ -196,8 +196,8 @@ export function staleReadActions(world: World, thing: KeyThing): Action[] {
 }
 
 /** The form suggests the next account in key order. */
-function moveEntry(world: World, thing: KeyThing): Entry {
-  const from = thing.key;
+function moveEntry(world: World, entity: KeyEntity): ActionDef {
+  const from = entity.key;
   const name = shown(from);
   const others = accountNames(world).filter((key) => key !== from);
   const to = others.find((key) => key > from) ?? others[0];
@@ -206,7 +206,7 @@ function moveEntry(world: World, thing: KeyThing): Entry {
     title: t('Move money from {name}…', { name }),
     verbs: ['move'],
     icon: 'twin',
-    unavailable: ifNoAccount(world, thing) ?? ifNoFreeClient(world),
+    unavailable: ifNoAccount(world, entity) ?? ifNoFreeClient(world),
   } as const;
   if (to === undefined)
     return {
@@ -225,9 +225,9 @@ function moveEntry(world: World, thing: KeyThing): Entry {
 
 const KEYS_NAMED = 3;
 
-function splitEntry(world: World, thing: KeyThing): Entry {
-  const { key } = thing;
-  const space = thing.space ?? 'txn';
+function splitEntry(world: World, entity: KeyEntity): ActionDef {
+  const { key } = entity;
+  const space = entity.space ?? 'txn';
   const name = shown(key);
   const bound = boundOf(space, key);
   const id = regionAt(mapRegions(world), bound);
@@ -255,18 +255,18 @@ function splitEntry(world: World, thing: KeyThing): Entry {
     space,
   } as const;
   // A `try` request names only the key, and means the transactional one if both kinds have that name.
-  const isRawTwin = space === 'raw' && kindOfKey(world, key) === 'txn';
+  const isRawDuplicate = space === 'raw' && kindOfKey(world, key) === 'txn';
   return {
     ...entry,
-    ...(isRawTwin
+    ...(isRawDuplicate
       ? { commands: [{ type: 'pd', request }] }
       : tryEntry(world, { type: 'split', key })),
-    hint: paragraph([partedWords(keys, name), t('No data moves.')]),
+    hint: paragraph([splitWords(keys, name), t('No data moves.')]),
     hasPreview: true,
   };
 }
 
-function partedWords(keys: readonly string[], name: string): string {
+function splitWords(keys: readonly string[], name: string): string {
   if (keys.length === 0) return t('The keys before {name} get a Region of their own.', { name });
   return keys.length === 1
     ? t('{key} gets a Region of its own.', { key: listed(keys) })

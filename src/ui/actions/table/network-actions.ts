@@ -6,24 +6,24 @@ import { rpcName } from '../../../projections/topics/network/rpc-name.ts';
 import { flightById } from '../../../projections/state/flights.ts';
 import { duration, nameIn } from '../../../projections/state/format.ts';
 import { linkKey, newLink, type World } from '../../../projections/state/world.ts';
-import { kindOf, sameHold, type Hold } from '../../../sim/network.ts';
+import { messageKindOf, sameHold, type HoldFilter } from '../../../sim/network.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';
-import { setViewer, type Target } from '../../state/selection/viewer-store.ts';
-import { isCut } from '../../state/cluster/readings.ts';
-import { cutCommands, DELAY, slowed } from '../tool-work.ts';
+import { setViewer, type Entity } from '../../state/selection/viewer-store.ts';
+import { isCut } from '../../state/cluster/world-queries.ts';
+import { cutCommands, DELAY, slowed } from '../tool-commands.ts';
 import { inMore, type Action } from './action.ts';
-import { thingName } from './thing-name.ts';
-import { byTool, ON_BAR, REPAIR, section, whyActions, type Entry } from './thing-action.ts';
+import { entityName } from './entity-name.ts';
+import { byTool, ON_BAR, REPAIR, section, whyActions, type ActionDef } from './entity-action.ts';
 import { inNextTask } from '../../clock/timers.ts';
 
-export function linkActions(world: World, thing: Extract<Target, { type: 'link' }>): Action[] {
-  const { from, to, both } = thing;
-  const name = thingName(world, thing);
+export function linkActions(world: World, entity: Extract<Entity, { type: 'link' }>): Action[] {
+  const { from, to, both } = entity;
+  const name = entityName(world, entity);
   const link = world.links[linkKey(from, to)] ?? newLink(world, from, to);
   const slow = slowed(newLink(world, from, to).latency);
   const isSevered = link.cut && (!both || isCut(world, to, from));
-  const way = (a: NodeId, b: NodeId): Entry => {
+  const oneWay = (a: NodeId, b: NodeId): ActionDef => {
     const commands = cutCommands(world, { type: 'link', from: a, to: b, both: false });
     const sender = nameIn(world, a);
     const receiver = nameIn(world, b);
@@ -40,20 +40,20 @@ export function linkActions(world: World, thing: Extract<Target, { type: 'link' 
         };
   };
   const isAllCut = link.cut && isCut(world, to, from);
-  const bothWays: Entry = {
+  const bothWays: ActionDef = {
     label: isAllCut ? t('Reconnect both ways') : t('Cut both ways'),
     title: isAllCut
       ? t('Reconnect {name}, and the way back', { name })
       : t('Cut {name}, and the way back', { name }),
     icon: isAllCut ? 'heal' : 'cut',
-    commands: cutCommands(world, { ...thing, both: true }),
+    commands: cutCommands(world, { ...entity, both: true }),
   };
   return [
-    ...section(thing, ON_BAR, {
+    ...section(entity, ON_BAR, {
       cut: byTool(
         world,
         'cut',
-        thing,
+        entity,
         isSevered
           ? { ...REPAIR, label: t('Reconnect'), title: t('Reconnect {name}', { name }) }
           : { title: t('Cut {name}', { name }), hint: t('Every message on this link is lost.') },
@@ -61,7 +61,7 @@ export function linkActions(world: World, thing: Extract<Target, { type: 'link' 
       slow: byTool(
         world,
         'slow',
-        thing,
+        entity,
         link.latency >= slow
           ? { ...REPAIR, label: t('Normal speed'), title: t('End the delay on {name}', { name }) }
           : {
@@ -73,19 +73,21 @@ export function linkActions(world: World, thing: Extract<Target, { type: 'link' 
       lossy: byTool(
         world,
         'lossy',
-        thing,
+        entity,
         link.lossPerMillion > 0
           ? { ...REPAIR, label: t('No loss'), title: t('Stop losing messages on {name}', { name }) }
           : { label: t('Lossy'), title: t('Lose messages on {name}', { name }) },
       ),
     }),
-    ...whyActions(thing, name),
+    ...whyActions(entity, name),
     ...section(
-      thing,
+      entity,
       inMore(t('Direction')),
-      both ? { 'cut-there': way(from, to), 'cut-back': way(to, from) } : { 'cut-both': bothWays },
+      both
+        ? { 'cut-there': oneWay(from, to), 'cut-back': oneWay(to, from) }
+        : { 'cut-both': bothWays },
     ),
-    ...section(thing, inMore(t('Settings')), {
+    ...section(entity, inMore(t('Settings')), {
       change: {
         label: t('Latency, jitter and loss…'),
         title: t('Change {name}…', { name }),
@@ -93,21 +95,21 @@ export function linkActions(world: World, thing: Extract<Target, { type: 'link' 
         verbs: ['link'],
         keywords: ['latency', 'jitter'],
         // The menu that this was chosen from has to close first.
-        run: () => void inNextTask(() => setViewer({ opened: { what: 'link', target: thing } })),
+        run: () => void inNextTask(() => setViewer({ opened: { what: 'link', target: entity } })),
       },
     }),
   ];
 }
 
 export function messageActions(world: World, id: string): Action[] {
-  const thing = { type: 'message', id } as const;
-  const name = thingName(world, thing);
+  const entity = { type: 'message', id } as const;
+  const name = entityName(world, entity);
   const flight = flightById(world, id);
   // A message that has arrived can still be explained.
-  if (flight === undefined) return whyActions(thing, name);
+  if (flight === undefined) return whyActions(entity, name);
   const { sent: message, from, to } = flight;
-  const kind = kindOf(flight.message);
-  const holdKind = (ends: Pick<Hold, 'from' | 'to'>, which: string): Entry => {
+  const kind = messageKindOf(flight.message);
+  const holdKind = (ends: Pick<HoldFilter, 'from' | 'to'>, which: string): ActionDef => {
     const hold = { kind, ...ends };
     const isHeld = world.holds.some((rule) => sameHold(rule, hold));
     return {
@@ -121,8 +123,8 @@ export function messageActions(world: World, id: string): Action[] {
   const by = duration(DELAY);
   const delayLine = printCommand(delay).replace(/ \S+$/, '');
   return [
-    ...section(thing, ON_BAR, {
-      drop: byTool(world, 'drop', thing, { title: t('Drop {name}', { name }) }),
+    ...section(entity, ON_BAR, {
+      drop: byTool(world, 'drop', entity, { title: t('Drop {name}', { name }) }),
       hold: {
         label: isHeld ? t('Release') : t('Hold'),
         title: isHeld ? t('Release {name}', { name }) : t('Hold {name}', { name }),
@@ -138,8 +140,8 @@ export function messageActions(world: World, id: string): Action[] {
         commands: [delay],
       },
     }),
-    ...whyActions(thing, name),
-    ...section(thing, inMore(t('Message')), {
+    ...whyActions(entity, name),
+    ...section(entity, inMore(t('Message')), {
       deliver: {
         label: t('Deliver now'),
         title: t('Deliver {name} now', { name }),
@@ -164,7 +166,7 @@ export function messageActions(world: World, id: string): Action[] {
         run: () => openPalette(`${delayLine} `),
       },
     }),
-    ...section(thing, inMore(t('Messages like this {rpc}', { rpc: rpcName(flight.message) })), {
+    ...section(entity, inMore(t('Messages like this {rpc}', { rpc: rpcName(flight.message) })), {
       'hold-kind': holdKind({ from: null, to: null }, t('every {kind}', { kind })),
       'hold-from': holdKind(
         { from, to: null },

@@ -2,18 +2,18 @@
 
 import { t } from '../../../language/translate.ts';
 import { isPdGroup, pdLeader } from '../../../projections/topics/cluster/pd-group.ts';
-import { leaderOf } from '../../../projections/topics/cluster/questions.ts';
+import { leaderOf } from '../../../projections/topics/cluster/selectors.ts';
 import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
 import type { NodeState } from '../../../projections/state/cluster.ts';
 import { duration, nameIn } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { costWords, retireProblem } from '../../../projections/topics/status/cost-words.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { Target, Tool } from '../../state/selection/viewer-store.ts';
-import { isIsolated } from '../../state/cluster/readings.ts';
+import type { Entity, Tool } from '../../state/selection/viewer-store.ts';
+import { isIsolated } from '../../state/cluster/world-queries.ts';
 import { openWhatIf } from '../open-what-if.ts';
-import { lossOf, SKEW, toolKind, toolVerb } from '../tool-work.ts';
-import { takeTool } from '../touch.ts';
+import { lossOf, SKEW, toolKind, toolVerb } from '../tool-commands.ts';
+import { toggleTool } from '../apply-tool.ts';
 import { inMore, type Action } from './action.ts';
 import { clientEntries } from './client-actions.ts';
 import { lookInside } from '../open-inside.ts';
@@ -24,17 +24,17 @@ import {
   REPAIR,
   section,
   whyActions,
-  type Entries,
-  type Entry,
-} from './thing-action.ts';
+  type ActionDefs,
+  type ActionDef,
+} from './entity-action.ts';
 import { zoneEntries } from './zone-actions.ts';
 
-type NodeThing = Extract<Target, { type: 'node' }>;
+type NodeEntity = Extract<Entity, { type: 'node' }>;
 
 /** The inputs from which a node's menu entries are built. */
 interface Subject {
   readonly world: World;
-  readonly thing: NodeThing;
+  readonly entity: NodeEntity;
   readonly state: NodeState;
   readonly name: string;
   /** Why actions that need a running node are unavailable, if they are. */
@@ -55,48 +55,48 @@ export function nodeActions(
   const name = nameIn(world, node);
   const ifGone = state.status === 'destroyed' ? t('{name} lost its disk.', { name }) : undefined;
   const ifDown = state.status === 'down' ? t('{name} is down.', { name }) : ifGone;
-  const thing = { type: 'node', node } as const;
-  const subject: Subject = { world, thing, state, name, ifDown, ifGone };
+  const entity = { type: 'node', node } as const;
+  const subject: Subject = { world, entity, state, name, ifDown, ifGone };
   const isUp = ifDown === undefined;
   const isStore = state.kind === 'store';
   const held = regions.filter((region) => world.replicas[node]?.[region] !== undefined);
-  const fault = (part: string, entries: Entries): Action[] =>
-    section(thing, inMore(t('Faults'), part), entries);
+  const fault = (part: string, entries: ActionDefs): Action[] =>
+    section(entity, inMore(t('Faults'), part), entries);
   const retire = isStore ? retireEntry(subject) : null;
   const bar = [
-    ...section(thing, ON_BAR, {
+    ...section(entity, ON_BAR, {
       ...(isUp
         ? { ...stopEntries(subject), cut: cutEntry(subject) }
         : { restart: restartEntry(subject), retire }),
       inside: isStore ? insideEntry(subject, held[0] ?? regions[0] ?? 1) : null,
     }),
-    ...whyActions(thing, name),
+    ...whyActions(entity, name),
   ];
   const common = [
-    ...section(thing, inMore(t('Faults')), { 'what-if': isUp ? null : whatIfEntry(subject) }),
+    ...section(entity, inMore(t('Faults')), { 'what-if': isUp ? null : whatIfEntry(subject) }),
     ...fault(t('Links'), { cut: isUp ? null : cutEntry(subject), ...linkEntries(subject) }),
-    ...section(thing, inMore(t('Cluster'), t('Zone')), zoneEntries(world, node)),
+    ...section(entity, inMore(t('Cluster'), t('Zone')), zoneEntries(world, node)),
   ];
   // A client stores nothing and gets its timestamps from PD, so disk and clock faults would have no effect.
   if (state.kind === 'client')
     return [
       ...bar,
-      ...section(thing, inMore(t('Transactions')), isUp ? clientEntries(world, node) : {}),
+      ...section(entity, inMore(t('Transactions')), isUp ? clientEntries(world, node) : {}),
       ...common,
     ];
   return [
     ...bar,
     ...(isStore
       ? raftActions(subject, regions, isUp ? held : [])
-      : section(thing, inMore(RAFT), { lead: isPdGroup(world) ? leadPdEntry(subject) : null })),
+      : section(entity, inMore(RAFT), { lead: isPdGroup(world) ? leadPdEntry(subject) : null })),
     ...common,
     ...fault(t('Disk'), diskEntries(subject)),
     ...fault(t('Clock'), clockEntries(subject)),
-    ...section(thing, isUp && isStore ? inMore(t('Cluster'), t('Remove')) : inMore(t('Cluster')), {
+    ...section(entity, isUp && isStore ? inMore(t('Cluster'), t('Remove')) : inMore(t('Cluster')), {
       retire: isUp ? retire : null,
       destroy: destroyEntry(subject),
     }),
-    ...section(thing, inMore(t('Cluster')), isUp && offersRecovery ? recoveryEntries(world) : {}),
+    ...section(entity, inMore(t('Cluster')), isUp && offersRecovery ? recoveryEntries(world) : {}),
   ];
 }
 
@@ -105,12 +105,12 @@ const RAFT = 'Raft';
 
 /** Each action, or its submenu, names its Region. `running` lists the Regions where the store has a running replica. */
 function raftActions(
-  { world, thing: { node }, name, ifDown }: Subject,
+  { world, entity: { node }, name, ifDown }: Subject,
   regions: readonly RegionId[],
   running: readonly RegionId[],
 ): Action[] {
   const isOnly = mapRegions(world).length === 1;
-  const inRegion = (region: RegionId, under: string[], entries: Entries): Action[] =>
+  const inRegion = (region: RegionId, under: string[], entries: ActionDefs): Action[] =>
     section({ type: 'node', node, region }, inMore(RAFT, ...under), entries).map((action) => ({
       ...action,
       id: `${action.id}:r${region}`,
@@ -140,19 +140,19 @@ function raftActions(
   return [...elections, ...parts.map((action): Action => ({ ...action, underIcon: 'stage' }))];
 }
 
-function stopEntries({ world, thing, state, name }: Subject): Entries {
+function stopEntries({ world, entity, state, name }: Subject): ActionDefs {
   const isLeader =
     state.kind === 'pd'
-      ? isPdGroup(world) && pdLeader(world) === thing.node
-      : mapRegions(world).every(({ id }) => leaderOf(world, id)?.store === thing.node);
+      ? isPdGroup(world) && pdLeader(world) === entity.node
+      : mapRegions(world).every(({ id }) => leaderOf(world, id)?.store === entity.node);
   return {
-    kill: byTool(world, 'kill', thing, {
+    kill: byTool(world, 'kill', entity, {
       title: isLeader ? t('Kill {name}, the leader', { name }) : t('Kill {name}', { name }),
     }),
     pause: byTool(
       world,
       'pause',
-      thing,
+      entity,
       state.status === 'paused'
         ? { label: t('Resume'), title: t('Resume {name}', { name }), icon: 'play', hint: undefined }
         : { title: t('Pause {name}', { name }), keywords: ['freeze'] },
@@ -160,28 +160,28 @@ function stopEntries({ world, thing, state, name }: Subject): Entries {
   };
 }
 
-const insideEntry = ({ thing, name, ifGone }: Subject, region: RegionId): Entry => ({
+const insideEntry = ({ entity, name, ifGone }: Subject, region: RegionId): ActionDef => ({
   label: t('Look inside'),
   title: t('Look inside {name}', { name }),
   icon: 'disk',
   hint: t('Shows its memory, its log and its rows.'),
   unavailable: ifGone,
-  run: () => lookInside({ store: thing.node, region }),
+  run: () => lookInside({ store: entity.node, region }),
 });
 
-const restartEntry = ({ world, thing, name, ifGone }: Subject): Entry =>
-  byTool(world, 'restart', thing, {
+const restartEntry = ({ world, entity, name, ifGone }: Subject): ActionDef =>
+  byTool(world, 'restart', entity, {
     title: t('Restart {name}', { name }),
     shortcut: 'R',
     unavailable: ifGone,
   });
 
-const cutEntry = ({ world, thing, name }: Subject): Entry =>
+const cutEntry = ({ world, entity, name }: Subject): ActionDef =>
   byTool(
     world,
     'cut',
-    thing,
-    isIsolated(world, thing.node)
+    entity,
+    isIsolated(world, entity.node)
       ? { ...REPAIR, label: t('Reconnect'), title: t('Reconnect {name}', { name }) }
       : {
           label: t('Cut off'),
@@ -191,22 +191,22 @@ const cutEntry = ({ world, thing, name }: Subject): Entry =>
         },
   );
 
-function retireEntry({ world, thing, name }: Subject): Entry {
-  if (lossOf(world, 'retire', thing.node) === null)
-    return byTool(world, 'retire', thing, {
+function retireEntry({ world, entity, name }: Subject): ActionDef {
+  if (lossOf(world, 'retire', entity.node) === null)
+    return byTool(world, 'retire', entity, {
       ...REPAIR,
       label: t('Keep it after all'),
       title: t('Keep {name} after all', { name }),
     });
-  return byTool(world, 'retire', thing, {
+  return byTool(world, 'retire', entity, {
     title: t('Retire {name}', { name }),
     unavailable: retireProblem(world) ?? undefined,
   });
 }
 
-function leadPdEntry({ world, thing, name, ifDown }: Subject): Entry {
+function leadPdEntry({ world, entity, name, ifDown }: Subject): ActionDef {
   const leader = pdLeader(world);
-  const member = leader === thing.node ? null : thing.node;
+  const member = leader === entity.node ? null : entity.node;
   return {
     label: member === null ? t('Resign as PD’s leader') : t('Make it PD’s leader'),
     title:
@@ -220,10 +220,10 @@ function leadPdEntry({ world, thing, name, ifDown }: Subject): Entry {
 }
 
 /** Opens “What if” for the command that took the node down. */
-function whatIfEntry({ world, thing, name }: Subject): Entry | null {
+function whatIfEntry({ world, entity, name }: Subject): ActionDef | null {
   const fault = world.timeline.faults.findLast(
     ({ command }) =>
-      (command.type === 'kill' || command.type === 'destroy') && command.node === thing.node,
+      (command.type === 'kill' || command.type === 'destroy') && command.node === entity.node,
   );
   if (fault === undefined) return null;
   return {
@@ -234,32 +234,36 @@ function whatIfEntry({ world, thing, name }: Subject): Entry | null {
   };
 }
 
-const skewEntry = ({ world, thing, state: { clock }, name }: Subject): Entry =>
+const skewEntry = ({ world, entity, state: { clock }, name }: Subject): ActionDef =>
   byTool(
     world,
     'skew',
-    thing,
+    entity,
     clock.offset === 0 && clock.ppm === 0
       ? { label: t('Skew its clock'), title: t('Skew {name}’s clock', { name }) }
       : { ...REPAIR, label: t('Correct its clock'), title: t('Correct {name}’s clock', { name }) },
   );
 
 /** The entry for the disk's current fault becomes a repair action. */
-function diskEntries({ world, thing, state, name, ifGone }: Subject): Entries {
-  const disk = (fault: 'slow' | 'full' | 'stuck' | 'lying', label: string, title: string): Entry =>
-    byTool(world, `disk-${fault}`, thing, {
+function diskEntries({ world, entity, state, name, ifGone }: Subject): ActionDefs {
+  const disk = (
+    fault: 'slow' | 'full' | 'stuck' | 'lying',
+    label: string,
+    title: string,
+  ): ActionDef =>
+    byTool(world, `disk-${fault}`, entity, {
       label,
       title,
       unavailable: ifGone,
       ...(state.diskFault.type === fault && repairDisk(name)),
     });
   const isAlmostFull = state.diskFault.type === 'almost-full';
-  const almostFull: Entry = {
+  const almostFull: ActionDef = {
     label: t('Almost full'),
     title: t('Give {name} an almost full disk', { name }),
     icon: 'disk',
     commands: [
-      { type: 'disk', node: thing.node, fault: { type: isAlmostFull ? 'none' : 'almost-full' } },
+      { type: 'disk', node: entity.node, fault: { type: isAlmostFull ? 'none' : 'almost-full' } },
     ],
     unavailable: ifGone,
     ...(isAlmostFull && repairDisk(name)),
@@ -283,8 +287,8 @@ const repairDisk = (name: string) => ({
 });
 
 /** Each entry activates a tool, which then asks for the other end of the link. */
-function linkEntries({ thing, name }: Subject): Entries {
-  const toOther = (tool: Tool, label: string, title: string): Entry => {
+function linkEntries({ entity, name }: Subject): ActionDefs {
+  const toOther = (tool: Tool, label: string, title: string): ActionDef => {
     const { icon, key } = toolKind(tool);
     // X cuts the node off from all others.
     const shortcut = tool === 'cut' ? undefined : key;
@@ -294,7 +298,7 @@ function linkEntries({ thing, name }: Subject): Entries {
       icon,
       shortcut,
       verbs: [toolVerb(tool)],
-      run: () => takeTool(tool, thing.node),
+      run: () => toggleTool(tool, entity.node),
     };
   };
   return {
@@ -308,9 +312,9 @@ function linkEntries({ thing, name }: Subject): Entries {
   };
 }
 
-function clockEntries(subject: Subject): Entries {
+function clockEntries(subject: Subject): ActionDefs {
   const {
-    thing: { node },
+    entity: { node },
     state,
     name,
   } = subject;
@@ -333,7 +337,7 @@ function clockEntries(subject: Subject): Entries {
   };
 }
 
-const destroyEntry = ({ world, thing: { node }, name, ifGone }: Subject): Entry => ({
+const destroyEntry = ({ world, entity: { node }, name, ifGone }: Subject): ActionDef => ({
   label: t('Destroy it and its disk'),
   title: t('Destroy {name} and its disk', { name }),
   icon: 'trash',

@@ -11,7 +11,7 @@ import {
   setMode,
 } from '../../navigation/navigate.ts';
 import { offersTeaching } from '../../navigation/page-meta.ts';
-import { isOnBench, kindOf, type Route } from '../../navigation/route.ts';
+import { isOnBench, routeKindOf, type Route } from '../../navigation/route.ts';
 import { chooseLanguage, otherLanguages } from '../../platform/language.ts';
 import { setTheme, useViewer } from '../../state/selection/viewer-store.ts';
 import { chooseScreen, openWorkbench } from '../cluster-screen.ts';
@@ -33,7 +33,7 @@ export const courseAction = (): Action => ({
 export function pageActions(): Action[] {
   const isDark = useViewer.getState().theme === 'dark';
   const route = routeNow();
-  const isInScene = kindOf(route) === 'scene' && route.screen !== 'watch';
+  const isInScene = routeKindOf(route) === 'scene' && route.screen !== 'watch';
   const other: Action = isOnBench(route)
     ? {
         ...OWN,
@@ -71,7 +71,7 @@ export function pageActions(): Action[] {
       run: () => openHelp('workbench.md#keyboard'),
     },
     other,
-    ...(isPackaged() ? [] : doorActions()),
+    ...(isPackaged() ? [] : linkActions()),
   ];
 }
 
@@ -87,7 +87,7 @@ const languageActions = (): Action[] =>
     run: () => void chooseLanguage(code),
   }));
 
-const door = (id: string, label: string, route: Route): Action => ({
+const linkAction = (id: string, label: string, route: Route): Action => ({
   ...OWN,
   id,
   label,
@@ -96,15 +96,15 @@ const door = (id: string, label: string, route: Route): Action => ({
 });
 
 /** Links to the pages for operators and teachers, and to the editors. */
-function doorActions(): Action[] {
+function linkActions(): Action[] {
   return [
     {
-      ...door('operators', t('For operators'), { screen: 'operators' }),
+      ...linkAction('operators', t('For operators'), { screen: 'operators' }),
       keywords: [t('Operations (context: running a cluster)')],
     },
     ...(offersTeaching() ? teachingActions() : []),
     {
-      ...door('new-experiment', t('Make your own experiment'), {
+      ...linkAction('new-experiment', t('Make your own experiment'), {
         screen: 'experiment',
         source: newExperiment.id,
       }),
@@ -116,7 +116,7 @@ function doorActions(): Action[] {
 
 const teachingActions = (): Action[] => [
   {
-    ...door('teachers', t('For teachers'), { screen: 'teachers' }),
+    ...linkAction('teachers', t('For teachers'), { screen: 'teachers' }),
     keywords: [
       t('Workshop plans'),
       t('Run sheet'),
@@ -125,15 +125,15 @@ const teachingActions = (): Action[] => [
       t('Your own lessons'),
     ],
   },
-  door('handouts', t('Handouts'), { screen: 'teachers', page: 'handouts' }),
-  door('class-links', t('Class links'), { screen: 'teachers', page: 'links' }),
-  door('assignments', t('Assignments'), { screen: 'teachers', page: 'assignments' }),
+  linkAction('handouts', t('Handouts'), { screen: 'teachers', page: 'handouts' }),
+  linkAction('class-links', t('Class links'), { screen: 'teachers', page: 'links' }),
+  linkAction('assignments', t('Assignments'), { screen: 'teachers', page: 'assignments' }),
   {
-    ...door('gradebook', t('Gradebook'), { screen: 'teachers', page: 'gradebook' }),
+    ...linkAction('gradebook', t('Gradebook'), { screen: 'teachers', page: 'gradebook' }),
     keywords: [t('Hand-ins'), t('Single challenges')],
   },
   {
-    ...door('write-lesson', t('Write a lesson'), { screen: 'editor' }),
+    ...linkAction('write-lesson', t('Write a lesson'), { screen: 'editor' }),
     keywords: [t('Edit or change a lesson'), t('Copy a built-in lesson')],
   },
 ];

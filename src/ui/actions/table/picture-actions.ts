@@ -3,7 +3,7 @@
 
 import { t } from '../../../language/translate.ts';
 import type { TransferToCompare } from '../../../lab/compare/compare.ts';
-import { wordOf } from '../../../projections/topics/wording/line-word.ts';
+import { wordOf } from '../../../projections/topics/wording/console-word.ts';
 import type { IconName } from '../../components/icon.tsx';
 import { closeComparison, playAgain, useCompare } from '../../state/selection/compare-store.ts';
 import {
@@ -21,14 +21,14 @@ import { raceSwitch } from './view-actions.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import type { ViewName } from '../../../projections/pictures/views/names.ts';
 
-const own = (action: Omit<Action, 'place' | 'section'>): Action => ({
+const viewControl = (action: Omit<Action, 'place' | 'section'>): Action => ({
   ...action,
   place: 'own',
   section: 'picture',
 });
 
 export const unfocusAction = (region: RegionId): Action =>
-  own({
+  viewControl({
     id: 'regions-unfocus',
     label: t('R{region} in focus', { region }),
     title: t('Take Region {region} out of focus', { region }),
@@ -48,7 +48,13 @@ const ask = (request: MessagesRequest): void => useMessagesView.setState({ reque
 export function messagesZoom(): Record<Zoom, Action> {
   const name = t('Messages');
   const action = (zoom: Zoom, label: string, title: string): Action =>
-    own({ id: `messages-${zoom}`, label, title, icon: ZOOM_ICONS[zoom], run: () => ask(zoom) });
+    viewControl({
+      id: `messages-${zoom}`,
+      label,
+      title,
+      icon: ZOOM_ICONS[zoom],
+      run: () => ask(zoom),
+    });
   return {
     earlier: action('earlier', t('Earlier'), t('Look earlier in {name}', { name })),
     later: action('later', t('Later'), t('Look later in {name}', { name })),
@@ -58,7 +64,7 @@ export function messagesZoom(): Record<Zoom, Action> {
 }
 
 export const followAction = (): Action =>
-  own({
+  viewControl({
     id: 'messages-follow',
     label: t('Follow'),
     title: t('Let Messages follow the playhead, or hold still'),
@@ -67,7 +73,7 @@ export const followAction = (): Action =>
   });
 
 export const heartbeatsAction = (isOn: boolean): Action =>
-  own({
+  viewControl({
     id: 'messages-heartbeats',
     label: t('Heartbeats'),
     title: isOn ? t('Hide the heartbeats in Messages') : t('Draw the heartbeats in Messages'),
@@ -77,7 +83,7 @@ export const heartbeatsAction = (isOn: boolean): Action =>
   });
 
 const subjectAction = (): Action =>
-  own({
+  viewControl({
     id: 'messages-subject',
     label: t('Narrow Messages to one operation, transaction or Region…'),
     icon: 'filter',
@@ -94,21 +100,21 @@ export function comparisonActions(
   const { kill } = transfer;
   const line = comparisonLine({ ...transfer, kill: !kill });
   return {
-    kill: own({
+    kill: viewControl({
       id: 'compare-kill',
       label: kill ? t('Let c1 live') : t('Kill c1 in all three'),
       icon: kill ? 'heal' : 'kill',
       line,
       run: ({ session }) => void runLine(session, line),
     }),
-    again: own({
+    again: viewControl({
       id: 'compare-again',
       label: t('Play again'),
       title: t('Play the comparison again'),
       icon: 'restart',
       run: playAgain,
     }),
-    close: own({
+    close: viewControl({
       id: 'compare-close',
       label: t('Back to the cluster'),
       icon: 'close',
@@ -118,7 +124,7 @@ export function comparisonActions(
 }
 
 export const leaveBankAction = (): Action =>
-  own({
+  viewControl({
     id: 'leave-bank',
     label: t('Leave the bank'),
     icon: 'close',

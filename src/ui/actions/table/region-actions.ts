@@ -10,19 +10,19 @@ import { openPalette } from '../../state/selection/palette-store.ts';
 import { runLine } from '../tools.ts';
 import { inMore, type Action } from './action.ts';
 import { showRegion } from './one-region-actions.ts';
-import { ON_BAR, section, whyActions, type Entries, type Entry } from './thing-action.ts';
+import { ON_BAR, section, whyActions, type ActionDefs, type ActionDef } from './entity-action.ts';
 import { tryEntry } from './try-actions.ts';
 
 export function regionActions(world: World, region: RegionId): Action[] {
   if (world.regions[region] === undefined) return [];
-  const thing = { type: 'region', region } as const;
+  const entity = { type: 'region', region } as const;
   const ifNoPd = pdLeader(world) === null ? needsPdWords(world) : undefined;
-  const timers = (verb: string): Pick<Entry, 'icon' | 'line' | 'run'> => {
+  const timers = (verb: string): Pick<ActionDef, 'icon' | 'line' | 'run'> => {
     const line = `${verb} r${region}`;
     return { icon: 'clock', line, run: ({ session }) => void runLine(session, line) };
   };
   return [
-    ...section(thing, ON_BAR, {
+    ...section(entity, ON_BAR, {
       split: {
         label: t('Split'),
         title: t('Split Region {region} in the middle', { region }),
@@ -31,8 +31,8 @@ export function regionActions(world: World, region: RegionId): Action[] {
       },
       ...mergeEntries(world, region, ifNoPd),
     }),
-    ...whyActions(thing, t('Region {region}', { region })),
-    ...section(thing, inMore(t('Region')), {
+    ...whyActions(entity, t('Region {region}', { region })),
+    ...section(entity, inMore(t('Region')), {
       open: {
         label: t('Show its replicas'),
         title: t('Show the replicas of Region {region}', { region }),
@@ -48,7 +48,7 @@ export function regionActions(world: World, region: RegionId): Action[] {
         run: () => openPalette('try split '),
       },
     }),
-    ...section(thing, inMore(t('Its election timers')), {
+    ...section(entity, inMore(t('Its election timers')), {
       'align-timers': {
         ...timers('align-timers'),
         label: t('Align them'),
@@ -68,11 +68,11 @@ export function regionActions(world: World, region: RegionId): Action[] {
 }
 
 /** A Region can merge only into a neighbor, so the button offers one or two. */
-function mergeEntries(world: World, region: RegionId, ifNoPd: string | undefined): Entries {
+function mergeEntries(world: World, region: RegionId, ifNoPd: string | undefined): ActionDefs {
   const map = mapRegions(world);
   const place = map.findIndex(({ id }) => id === region);
   const choiceOf = t('Merge into…');
-  const into = (target: RegionId | undefined): Entry | null =>
+  const into = (target: RegionId | undefined): ActionDef | null =>
     target === undefined
       ? null
       : {

@@ -1,24 +1,24 @@
 // Defines the actions on a store's replica of one Region: leadership, membership, the log and unsafe recovery.
 
 import { t } from '../../../language/translate.ts';
-import { leaderOf, membersIn, storesOf } from '../../../projections/topics/cluster/questions.ts';
+import { leaderOf, membersIn, storesOf } from '../../../projections/topics/cluster/selectors.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { isJoint, votersIn } from '../../../projections/state/membership.ts';
 import { isRecovering } from '../../../projections/state/recovery.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Command } from '../../../sim/command.ts';
 import { parseNodeId, type NodeId, type RegionId } from '../../../tikv/ids.ts';
-import type { AdminRequest, WantedChange } from '../../../tikv/raftstore/admin-command.ts';
+import type { AdminRequest, RequestedChange } from '../../../tikv/raftstore/admin-command.ts';
 import { setViewer } from '../../state/selection/viewer-store.ts';
 import { replicaMove } from '../drops.ts';
 import { recoveryWithout } from '../lost-majority.ts';
-import type { Entries, Entry } from './thing-action.ts';
+import type { ActionDefs, ActionDef } from './entity-action.ts';
 
-const ask = (node: NodeId | null, region: RegionId, request: AdminRequest): Command[] =>
+const adminCommands = (node: NodeId | null, region: RegionId, request: AdminRequest): Command[] =>
   node === null ? [] : [{ type: 'admin', node, region, request }];
 
 /** Returns no entries for a node that is not a store. */
-export function replicaEntries(world: World, region: RegionId, node: NodeId): Entries {
+export function replicaEntries(world: World, region: RegionId, node: NodeId): ActionDefs {
   const id = parseNodeId(node);
   if (id?.kind !== 'store') return {};
   const store = nodeName(node);
@@ -26,11 +26,11 @@ export function replicaEntries(world: World, region: RegionId, node: NodeId): En
   const leader = leaderOf(world, region)?.store ?? null;
   const ifLeaderless =
     leader === null ? t('Region {region} has no leader.', { region }) : undefined;
-  const change = (kind: WantedChange['do'], label: string, title: string): Entry => ({
+  const change = (kind: RequestedChange['do'], label: string, title: string): ActionDef => ({
     label,
     title,
     icon: kind === 'remove-peer' || kind === 'demote' ? 'left' : 'add',
-    commands: ask(leader, region, {
+    commands: adminCommands(leader, region, {
       type: 'change-peer',
       changes: [{ do: kind, store: id.number }],
     }),
@@ -41,19 +41,19 @@ export function replicaEntries(world: World, region: RegionId, node: NodeId): En
   });
   const replica = world.replicas[node]?.[region];
   const peer = world.regions[region]?.region.peers.find(({ storeId }) => storeId === id.number);
-  const asFollower = (votes: boolean): Entries => ({
+  const asFollower = (votes: boolean): ActionDefs => ({
     'transfer-leader': {
       label: t('Make it the leader'),
       title: t('Transfer the leadership of Region {region} to {store}', { region, store }),
       icon: 'right',
-      commands: ask(leader, region, { type: 'transfer-leader', to: id.number }),
+      commands: adminCommands(leader, region, { type: 'transfer-leader', to: id.number }),
       unavailable: ifLeaderless ?? (votes ? undefined : t('{store} is not a voter.', { store })),
     },
     snapshot: {
       label: t('Request a snapshot'),
       title: t('Make {store} request a snapshot of Region {region}', { region, store }),
       icon: 'download',
-      commands: ask(node, region, { type: 'request-snapshot' }),
+      commands: adminCommands(node, region, { type: 'request-snapshot' }),
       unavailable: ifLeaderless,
     },
   });
@@ -63,7 +63,7 @@ export function replicaEntries(world: World, region: RegionId, node: NodeId): En
       : replica && asFollower(votersIn(members).includes(replica.peer));
   const asVoter = t('Make {store} a voter of Region {region}', { region, store });
   const asLearner = t('Make {store} a learner of Region {region}', { region, store });
-  const membership: Entries =
+  const membership: ActionDefs =
     peer === undefined
       ? {
           voter: change('add-peer', t('Add it as a voter'), asVoter),
@@ -79,19 +79,19 @@ export function replicaEntries(world: World, region: RegionId, node: NodeId): En
             t('Remove the replica of Region {region} on {store}', { region, store }),
           ),
         };
-  const leave: Entry = {
+  const leave: ActionDef = {
     label: t('Leave the joint configuration'),
     title: t('Make Region {region} leave its joint configuration', { region }),
     icon: 'check',
-    commands: ask(leader, region, { type: 'change-peer', changes: [] }),
+    commands: adminCommands(leader, region, { type: 'change-peer', changes: [] }),
     unavailable: ifLeaderless,
   };
   return { ...role, ...membership, 'leave-joint': isJoint(members) ? leave : null };
 }
 
 /** Returns an entry for each store that could take the replica. PD can also move a replica off a store that is down. */
-export function moveEntries(world: World, region: RegionId, store: NodeId): Entries {
-  const entries: Record<string, Entry> = {};
+export function moveEntries(world: World, region: RegionId, store: NodeId): ActionDefs {
+  const entries: Record<string, ActionDef> = {};
   if (world.nodes[store]?.kind !== 'store') return entries;
   for (const to of storesOf(world)) {
     const { words, request } = replicaMove(world, { type: 'replica', store, region }, to);
@@ -106,23 +106,23 @@ export function moveEntries(world: World, region: RegionId, store: NodeId): Entr
   return entries;
 }
 
-const leaderEntries = (region: RegionId, node: NodeId): Entries => ({
+const leaderEntries = (region: RegionId, node: NodeId): ActionDefs => ({
   compact: {
     label: t('Compact the log'),
     title: t('Compact the log of Region {region}', { region }),
     icon: 'cut',
-    commands: ask(node, region, { type: 'compact-log', index: null }),
+    commands: adminCommands(node, region, { type: 'compact-log', index: null }),
   },
   check: {
     label: t('Check that all replicas agree'),
     title: t('Check that all replicas of Region {region} agree', { region }),
     icon: 'check',
-    commands: ask(node, region, { type: 'consistency-check' }),
+    commands: adminCommands(node, region, { type: 'consistency-check' }),
   },
 });
 
 /** Returns no entries if there is nothing to recover or show. */
-export function recoveryEntries(world: World): Entries {
+export function recoveryEntries(world: World): ActionDefs {
   const recovery = isRecovering(world.recovery)
     ? null
     : (recoveryWithout(world, ['destroyed']) ?? recoveryWithout(world, ['destroyed', 'down']));

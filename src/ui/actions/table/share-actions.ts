@@ -3,19 +3,19 @@
 import { t } from '../../../language/translate.ts';
 import { offersTeaching } from '../../navigation/page-meta.ts';
 import type { Live } from '../../state/cluster/live.ts';
-import { hasActions } from '../../state/cluster/readings.ts';
+import { hasActions } from '../../state/cluster/world-queries.ts';
 import { openDialog } from '../../state/selection/dialogs.ts';
 import { saveRecording } from '../cluster-files.ts';
 import { replayRun } from '../lesson/replay-run.ts';
 import { share, unchangedLesson } from '../lesson/share.ts';
-import { fetchLater } from '../../components/later.ts';
+import { lazyModule } from '../../components/lazy-component.ts';
 import type { Action } from './action.ts';
 
 const COPY = { place: 'share', section: 'copy' } as const;
 const SAVE = { place: 'share', section: 'save' } as const;
 const FILES = { place: 'share', section: 'files' } as const;
 
-const loadSaveRun = fetchLater(() => import('../lesson/save-run.ts'));
+const loadSaveRun = lazyModule(() => import('../lesson/save-run.ts'));
 
 export const shareActions = (live: Live): Action[] => [
   {

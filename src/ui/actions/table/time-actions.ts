@@ -1,32 +1,35 @@
 // Defines the actions that control time: running, stepping, changing speed, viewing the past, and Undo.
 
 import { t } from '../../../language/translate.ts';
-import { INTERESTS } from '../../../projections/topics/cluster/interest.ts';
+import { EVENT_CATEGORIES } from '../../../projections/topics/cluster/event-category.ts';
 import {
-  interestMeaning,
-  interestName,
-} from '../../../projections/topics/cluster/interest-words.ts';
+  categoryMeaning,
+  categoryName,
+} from '../../../projections/topics/cluster/event-category-words.ts';
 import { capital } from '../../../projections/state/format.ts';
 import type { IconName } from '../../components/icon.tsx';
 import { stepped } from '../../state/selection/speed.ts';
-import { zoomBy } from '../../state/selection/timeline-stretch.ts';
+import { zoomBy } from '../../state/selection/timeline-zoom.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { moveByKey } from '../move-by-key.ts';
 import { canAskOdds, openOdds } from '../open-odds.ts';
 import { openWhatIf } from '../open-what-if.ts';
 import { isTimeRunning, toggleTime } from '../playground.ts';
-import { lookAtPrevious, runToNext, toggleKind, useRunOn } from '../run-on.ts';
-import { undoStartOver } from '../say-done.ts';
+import { lookAtPrevious, runToNext, toggleKind, useRunUntil } from '../run-to-event.ts';
+import { undoStartOver } from '../report-and-save.ts';
 import { undoNewest } from '../undo.ts';
 import type { Action } from './action.ts';
 
-type Entry = Omit<Action, 'place' | 'section'>;
+type TimeAction = Omit<Action, 'place' | 'section'>;
 
-const placed = (place: Action['place'], section: string, entries: readonly Entry[]): Action[] =>
-  entries.map((entry) => ({ ...entry, place, section }));
+const placed = (
+  place: Action['place'],
+  section: string,
+  entries: readonly TimeAction[],
+): Action[] => entries.map((entry) => ({ ...entry, place, section }));
 
-const oddsEntry = (): Entry => ({
+const oddsEntry = (): TimeAction => ({
   id: 'odds',
   label: t('When was it decided?'),
   title: t('When was it decided? Plot the odds of an outcome'),
@@ -41,7 +44,7 @@ export function transportActions({ session, source }: Live): Action[] {
   const isRunning = looking?.replaying ?? isTimeRunning(session.state());
   const inPast = isRunning ? t('Pause') : t('Play from here');
   const inPresent = isRunning ? t('Stop time') : t('Run time');
-  const isNotable = useRunOn.getState().stepBy === 'notable';
+  const isNotable = useRunUntil.getState().stepBy === 'notable';
   return placed('own', 'time', [
     {
       id: 'run-time',
@@ -76,7 +79,7 @@ export function transportActions({ session, source }: Live): Action[] {
 
 function speedActions({ session, source }: Live): Action[] {
   const state = session.state();
-  const hurry: Entry = {
+  const hurry: TimeAction = {
     id: 'hurry',
     label: t('Hurry when idle'),
     icon: 'next',
@@ -87,7 +90,7 @@ function speedActions({ session, source }: Live): Action[] {
     run: () => session.setAutoPace(!state.autoPace),
   };
   // In the past, the large button replays the past, so running the cluster needs its own entry.
-  const cluster: Entry = {
+  const cluster: TimeAction = {
     id: 'run-cluster',
     label: isTimeRunning(state) ? t('Stop the cluster') : t('Run the cluster'),
     icon: isTimeRunning(state) ? 'pause' : 'play',
@@ -116,7 +119,7 @@ function speedActions({ session, source }: Live): Action[] {
         label: t('Run until…'),
         icon: 'target',
         keywords: ['condition'],
-        run: () => useRunOn.setState({ isAsking: true }),
+        run: () => useRunUntil.setState({ isAsking: true }),
       },
     ]),
     ...placed('speed', 'zoom', [
@@ -141,23 +144,23 @@ function speedActions({ session, source }: Live): Action[] {
 
 /** The entries under “Step by” in the speed menu. */
 function stepActions(): Action[] {
-  const { stepBy, kinds } = useRunOn.getState();
-  const by = (size: typeof stepBy, label: string, title: string): Entry => ({
+  const { stepBy, kinds } = useRunUntil.getState();
+  const by = (size: typeof stepBy, label: string, title: string): TimeAction => ({
     id: `step-by-${size}`,
     label,
     title,
     icon: 'step',
     isOn: stepBy === size,
     staysOpen: true,
-    run: () => useRunOn.setState({ stepBy: size }),
+    run: () => useRunUntil.setState({ stepBy: size }),
   });
-  const notable = INTERESTS.map(({ id }): Entry => ({
+  const notable = EVENT_CATEGORIES.map(({ id }): TimeAction => ({
     id: `notable-${id}`,
-    label: capital(interestName(id)),
-    title: t('Count as notable: {kind}', { kind: interestName(id) }),
+    label: capital(categoryName(id)),
+    title: t('Count as notable: {kind}', { kind: categoryName(id) }),
     heading: t('Which events are notable'),
     icon: 'filter',
-    hint: interestMeaning(id),
+    hint: categoryMeaning(id),
     isOn: kinds.includes(id),
     staysOpen: true,
     run: () => toggleKind(id),
@@ -173,14 +176,14 @@ function stepActions(): Action[] {
 
 /** Keyboard equivalents of the controls on the playhead, the speed slider and the story panel. */
 function keyActions({ session, source }: Live): Action[] {
-  const move = (shortcut: string, key: string, label: string, icon: IconName): Entry => ({
+  const move = (shortcut: string, key: string, label: string, icon: IconName): TimeAction => ({
     id: `playhead-${shortcut}`,
     label,
     icon,
     shortcut,
     run: () => void moveByKey(source, key, shortcut.startsWith('Shift')),
   });
-  const speed = (by: 1 | -1, label: string, shortcut: string): Entry => ({
+  const speed = (by: 1 | -1, label: string, shortcut: string): TimeAction => ({
     id: by > 0 ? 'faster' : 'slower',
     label,
     icon: by > 0 ? 'next' : 'slow',
@@ -188,7 +191,7 @@ function keyActions({ session, source }: Live): Action[] {
     keywords: ['speed'],
     run: () => session.setSpeed(stepped(session.state().speed, by)),
   });
-  const startOver: Entry = {
+  const startOver: TimeAction = {
     id: 'undo-start-over',
     label: t('Undo start over'),
     icon: 'undo',

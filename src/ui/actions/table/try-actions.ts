@@ -1,27 +1,27 @@
 // Defines the one-click actions that work in any cluster. Each runs the console's `try` command.
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
-import { printWish } from '../../../lab/commands/print-wish.ts';
+import { printTry } from '../../../lab/commands/print-try-request.ts';
 import { t } from '../../../language/translate.ts';
 import { offerOf } from '../../../projections/explanations/actions/offers.ts';
 import type { World } from '../../../projections/state/world.ts';
-import type { Wish } from '../../../projections/explanations/actions/offer.ts';
+import type { TryRequest } from '../../../projections/explanations/actions/offer.ts';
 import { routeNow } from '../../navigation/navigate.ts';
 import { isOnBench } from '../../navigation/route.ts';
 import { openTransactions } from '../open-transactions.ts';
-import { takeOverTable } from '../schedule-ways.ts';
+import { openAsSchedule } from '../open-schedule.ts';
 import { runLine } from '../tools.ts';
-import { WISH_ICONS } from '../wish-icons.ts';
+import { TRY_ICONS } from '../try-icons.ts';
 import type { Action } from './action.ts';
 
 /** Returns what a control needs to run a `try` request. */
 export function tryEntry(
   world: World,
-  wish: Wish,
+  request: TryRequest,
 ): Pick<Action, 'hint' | 'unavailable' | 'run'> & { readonly line: string } {
-  const offer = offerOf(world, wish);
-  const client = offer.ok && wish.type === 'move' ? offer.clients[0] : undefined;
-  const line = printWish({ ...wish, ...(client && { client }) });
+  const offer = offerOf(world, request);
+  const client = offer.ok && request.type === 'move' ? offer.clients[0] : undefined;
+  const line = printTry({ ...request, ...(client && { client }) });
   return {
     ...(offer.ok ? { hint: offer.hint } : { unavailable: offer.reason }),
     line,
@@ -29,10 +29,10 @@ export function tryEntry(
   };
 }
 
-export const TRIES = ['write', 'split', 'move', 'conflict', 'kill', 'store'] as const;
-export type Try = (typeof TRIES)[number];
+export const QUICK_ACTIONS = ['write', 'split', 'move', 'conflict', 'kill', 'store'] as const;
+export type QuickAction = (typeof QUICK_ACTIONS)[number];
 
-export const TRY_LABELS: Readonly<Record<Try, () => string>> = {
+export const QUICK_ACTION_LABELS: Readonly<Record<QuickAction, () => string>> = {
   write: () => t('Write a key'),
   split: () => t('Split a Region'),
   move: () => t('Move money'),
@@ -42,19 +42,19 @@ export const TRY_LABELS: Readonly<Record<Try, () => string>> = {
 };
 
 /** Two transfers at once are easiest to follow in the table of steps. */
-export async function runTry(session: Session, type: Try): Promise<void> {
-  const { answer } = await runLine(session, printWish({ type }));
+export async function runTry(session: Session, type: QuickAction): Promise<void> {
+  const { answer } = await runLine(session, printTry({ type }));
   if (answer.ok && type === 'conflict' && routeNow().screen === 'bench') openTransactions();
 }
 
 /** Computing an offer scans every key, and actions are listed many times a second, so it is computed only when shown. */
 export const tryActions = (world: World): Action[] =>
-  TRIES.map((type) => {
-    const line = printWish({ type });
+  QUICK_ACTIONS.map((type) => {
+    const line = printTry({ type });
     return {
       id: `try-${type}`,
-      label: TRY_LABELS[type](),
-      icon: WISH_ICONS[type],
+      label: QUICK_ACTION_LABELS[type](),
+      icon: TRY_ICONS[type],
       place: 'own',
       section: 'change',
       // A lesson hides these buttons, but some lessons ask for a new store, so this action is also in the menu.
@@ -85,5 +85,5 @@ export const everyOrderAction = (): Action => ({
   place: 'own',
   section: 'picture',
   keywords: [t('Interleavings')],
-  run: (live) => void takeOverTable(live),
+  run: (live) => void openAsSchedule(live),
 });

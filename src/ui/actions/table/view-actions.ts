@@ -11,7 +11,7 @@ import {
 import { VIEWS } from '../../../projections/pictures/views/view-table.ts';
 import { setViewer } from '../../state/selection/viewer-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
-import { isApart, openedByClusterTab, openedByTab } from '../../state/view/use-view.ts';
+import { isNonClusterView, openedByClusterTab, openedByTab } from '../../state/view/use-view.ts';
 import type { Action } from './action.ts';
 
 function figureAction(name: FigureName, shown: ViewName): Action {
@@ -51,7 +51,7 @@ const clusterTab = (shown: ViewName): Action => ({
   icon: 'panels',
   place: 'views',
   section: 'views',
-  isOn: !isApart(shown) || shown === 'trace',
+  isOn: !isNonClusterView(shown) || shown === 'trace',
   run: openCluster,
 });
 
@@ -73,7 +73,7 @@ const registeredViews = (shown: ViewName, hasCalls: boolean): Action[] =>
       id: `view-${view}`,
       icon: tab.icon,
       // The cluster's zoom levels use the breadcrumb instead of tabs.
-      place: isApart(view) ? 'views' : 'own',
+      place: isNonClusterView(view) ? 'views' : 'own',
       section: 'views',
       shortcut: `Alt ${tab.digit}`,
       ...('formerName' in tab && { keywords: [tab.formerName] }),

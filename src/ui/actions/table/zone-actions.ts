@@ -15,9 +15,9 @@ import type { Command } from '../../../sim/command.ts';
 import { zoneTiming } from '../../../sim/geography.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';
-import { give } from '../touch.ts';
+import { issueAll } from '../apply-tool.ts';
 import type { Action } from './action.ts';
-import type { Entries, Entry } from './thing-action.ts';
+import type { ActionDefs, ActionDef } from './entity-action.ts';
 import { inNextTask } from '../../clock/timers.ts';
 import { tryEntry } from './try-actions.ts';
 
@@ -26,12 +26,12 @@ const LATENCIES = [1000, 20_000, 80_000, 150_000];
 const SUGGESTED = ['west', 'east'];
 
 /** Opens the palette for the rest of the line, after the current menu has closed. */
-const asking = (start: string): Pick<Action, 'line' | 'run'> => ({
+const promptFor = (start: string): Pick<Action, 'line' | 'run'> => ({
   line: start.trim(),
   run: () => void inNextTask(() => openPalette(start)),
 });
 
-function cutEntry(world: World, a: string, b: string | null): Entry {
+function cutEntry(world: World, a: string, b: string | null): ActionDef {
   if (!areCutApart(world, a, b))
     return {
       label: t('Cut all links'),
@@ -41,32 +41,32 @@ function cutEntry(world: World, a: string, b: string | null): Entry {
         { type: 'partition', groups: [nodesIn(world, a), nodesIn(world, b)], oneWay: false },
       ],
     };
-  const mends = linksBetween(world, a, b).map(({ from, to }): Command => ({
+  const repairs = linksBetween(world, a, b).map(({ from, to }): Command => ({
     type: 'mend',
     from,
     to,
   }));
-  const isAll = mends.length === Object.values(world.links).filter(({ cut }) => cut).length;
+  const isAll = repairs.length === Object.values(world.links).filter(({ cut }) => cut).length;
   return {
     label: t('Reconnect'),
     title: t('Reconnect all links {zones}', { zones: zonePair(a, b) }),
     icon: 'heal',
-    commands: isAll ? [{ type: 'heal', node: null }] : mends,
+    commands: isAll ? [{ type: 'heal', node: null }] : repairs,
   };
 }
 
 /** If `a` equals `b`, the actions apply to the links within that zone. Null means the nodes in no zone. */
 export function distanceActions(world: World, a: string, b: string | null): Action[] {
-  const action = (section: string, entry: Entry, id = section): Action => ({
+  const action = (section: string, entry: ActionDef, id = section): Action => ({
     id: `${id}:zones:${a}:${b ?? ''}`,
     place: 'own',
     section,
-    run: (live) => give(live, entry.commands ?? []),
+    run: (live) => issueAll(live, entry.commands ?? []),
     ...entry,
   });
   const now = zoneTiming(world.geography, a, b)?.latency ?? null;
   const presets = [...LATENCIES, null].map((latency) => {
-    const entry: Entry = {
+    const entry: ActionDef = {
       label: latency === null ? t('Default latency') : eachWay(latency),
       icon: 'clock',
       isOn: latency === now,
@@ -81,7 +81,7 @@ export function distanceActions(world: World, a: string, b: string | null): Acti
     title: t('Set the latency {zones}…', { zones: zonePair(a, b) }),
     icon: 'filter',
     // Untranslated: it is a console line.
-    ...asking(`latency zone=${a} zone=${b ?? ''} `),
+    ...promptFor(`latency zone=${a} zone=${b ?? ''} `),
   });
   return [...(a === b ? [] : [action('cut', cutEntry(world, a, b))]), ...presets, other];
 }
@@ -96,12 +96,12 @@ export const zoneActions = (world: World): Action[] =>
     )
     .filter(({ section }) => section !== 'preset');
 
-export function zoneEntries(world: World, node: NodeId): Entries {
+export function zoneEntries(world: World, node: NodeId): ActionDefs {
   const name = nameIn(world, node);
   const known = zoneNames(world);
   const moves = [...known, ...(known.length < 2 ? SUGGESTED : [])]
     .filter((zone) => zone !== zoneOf(world, node))
-    .map((zone): [string, Entry] => [
+    .map((zone): [string, ActionDef] => [
       `zone-is-${zone}`,
       {
         label: t('Zone {zone}', { zone }),
@@ -118,7 +118,7 @@ export function zoneEntries(world: World, node: NodeId): Entries {
       title: t('Put {name} in another zone…', { name }),
       icon: 'add',
       // Untranslated: it is a console line.
-      ...asking(`try zone ${node} `),
+      ...promptFor(`try zone ${node} `),
     },
   };
 }

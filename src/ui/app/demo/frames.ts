@@ -3,7 +3,7 @@
 import type { PageSession } from '../../../browser/page/page-session.ts';
 import { manualClock, type ManualClock } from '../../clock/manual-clock.ts';
 import { replaceClock, wallClock } from '../../clock/wall-clock.ts';
-import { stir } from '../../state/cluster/frame-loop.ts';
+import { wakeFrameLoop } from '../../state/cluster/frame-loop.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { settled } from '../../state/settled.ts';
 
@@ -21,6 +21,6 @@ export function drawFrame(ms: number): Promise<void> {
   filmClock ??= manualClock(wallClock);
   replaceClock(filmClock);
   filmClock.advance(ms);
-  stir();
+  wakeFrameLoop();
   return settled();
 }

@@ -9,9 +9,9 @@ import { conductorOf } from './frames.ts';
 import { settled } from '../../state/settled.ts';
 
 /** Replaces each expression in braces with its value, as the console does: `store:{leader('r1')}`. */
-async function filledIn(live: Live, thing: string): Promise<string> {
-  let ref = thing;
-  for (const [braces, expression = ''] of thing.matchAll(/\{(.*?)\}/g)) {
+async function interpolate(live: Live, entity: string): Promise<string> {
+  let ref = entity;
+  for (const [braces, expression = ''] of entity.matchAll(/\{(.*?)\}/g)) {
     const found = await conductorOf(live).call.evaluate(expression);
     if (found.ok && (typeof found.value === 'string' || typeof found.value === 'number'))
       ref = ref.split(braces).join(`${found.value}`);
@@ -25,15 +25,15 @@ function placeOf(ref: string): string | null {
 }
 
 /** A store's highlight is on its frame, which lies under its cards, so the click goes to its header instead. */
-export async function clickTarget(live: Live, thing: string): Promise<string | null> {
-  const ref = await filledIn(live, thing);
+export async function clickTarget(live: Live, entity: string): Promise<string | null> {
+  const ref = await interpolate(live, entity);
   const store = /^store:(s\d+)$/.exec(ref)?.[1];
   const head = store && `.stage [data-node='${store}']`;
   return head && document.querySelector(head) ? head : placeOf(ref);
 }
 
-export async function point(live: Live, things: readonly string[]): Promise<string | null> {
-  const refs = await Promise.all(things.map((thing) => filledIn(live, thing)));
+export async function point(live: Live, entities: readonly string[]): Promise<string | null> {
+  const refs = await Promise.all(entities.map((entity) => interpolate(live, entity)));
   for (const ref of refs) {
     if (ref.includes('{')) return `${ref}: The expression has no name as its value right now.`;
     const problem = refProblem(ref, Object.keys(live.source.live.nodes));

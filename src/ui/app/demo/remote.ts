@@ -2,16 +2,21 @@
 // Untranslated file: only programs get these answers.
 
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
-import type { Remote, ScenePlace } from '../../../browser/protocol/remote.ts';
+import type { Remote, RemoteSceneStatus } from '../../../browser/protocol/remote.ts';
 import { heldLocks } from '../../../projections/topics/transactions/transaction.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { failureWords } from '../../../scenes/scene-run.ts';
 import { isRaw } from '../../../tikv/client/request.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
-import { isLarge, named, rowOf, type DemoView } from '../../../projections/pictures/views/names.ts';
+import {
+  isLarge,
+  resolveView,
+  viewRowOf,
+  type DemoView,
+} from '../../../projections/pictures/views/names.ts';
 import { replaceRoute, routeNow, setMode } from '../../navigation/navigate.ts';
-import { kindOf } from '../../navigation/route.ts';
-import { onward } from '../../actions/lesson/talk-steps.ts';
+import { routeKindOf } from '../../navigation/route.ts';
+import { forward } from '../../actions/lesson/presentation-steps.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { PINS_MAX } from '../../state/view/pins.ts';
 import { pictureShown, setScene, useScene } from '../../state/lesson/scene-store.ts';
@@ -27,15 +32,15 @@ import {
   schedulePlace,
   setSchedule,
 } from './schedule-remote.ts';
-import { turnWall } from '../../screens/schedule/wall-steps.ts';
+import { stepScheduleSlide } from '../../screens/schedule/slide-steps.ts';
 import * as time from './scripted-time.ts';
 import { settled } from '../../state/settled.ts';
 
-const STARTING: ScenePlace = { done: 0, steps: 0, busy: true, asking: false, failure: null };
+const STARTING: RemoteSceneStatus = { done: 0, steps: 0, busy: true, asking: false, failure: null };
 
 /** Also true while the scene's thread is starting. */
 const isInScene = (): boolean =>
-  kindOf(routeNow()) === 'scene' || useScene.getState().scene !== null;
+  routeKindOf(routeNow()) === 'scene' || useScene.getState().scene !== null;
 
 let stopFollowing: (() => void) | null = null;
 
@@ -52,12 +57,12 @@ export function remoteOf(home: Live): Remote {
       return settled();
     },
     scene: () => (isInSchedule() ? schedulePlace() : scenePlace()),
-    onward: () => (isInSchedule() ? void turnWall('next') : onward(live)),
+    onward: () => (isInSchedule() ? void stepScheduleSlide('next') : forward(live)),
     refusal: () => refusalOf(live),
     headline: (headline) => setScene({ headline }),
     evaluate: conductorOf(live).call.evaluate,
-    point: (things) => point(live, things),
-    selector: (thing) => clickTarget(live, thing),
+    point: (entities) => point(live, entities),
+    selector: (entity) => clickTarget(live, entity),
     schedule: setSchedule,
     planMove,
     scheduleHash,
@@ -78,15 +83,15 @@ function refusalOf({ session }: Live): string | null {
 }
 
 function show(live: Live, name: DemoView, keys: readonly Bytes[]): string | null {
-  const { view, pins, isPlain, topic } = named(name);
+  const { view, pins, isPlain, topic } = resolveView(name);
   const needsKeys = pins === 'given';
   if (!needsKeys && keys.length > 0) return `The view ${name} takes no keys.`;
   if (needsKeys && isInScene()) return 'A scene chooses its own keys, with `accounts`.';
   if (needsKeys && (keys.length === 0 || keys.length > PINS_MAX))
     return `The view ${name} needs 1 to ${PINS_MAX} keys, such as view('${name}', 'ann', 'bob').`;
   const scene = useScene.getState();
-  const isOwn = named(pictureShown(scene)).view === view;
-  if (rowOf(view).needsProgram && !isOwn && !hasCalls(scene.live ?? live))
+  const isOwn = resolveView(pictureShown(scene)).view === view;
+  if (viewRowOf(view).needsProgram && !isOwn && !hasCalls(scene.live ?? live))
     return `The view ${name} needs a program's calls. Run an \`outside\` line first, or open a playground's recording.`;
   stopFollowing?.();
   if (isLarge(name)) setMode({ present: true });
@@ -113,7 +118,7 @@ function followTransactions({ session, source }: Live): () => void {
       // The source subscribed first, so its world already includes this batch.
       const used = keysInUse(source.live);
       const before = shown;
-      if (used.length === 0 && shown.length > 0 && batch.some(turnsAway)) shown = [];
+      if (used.length === 0 && shown.length > 0 && batch.some(isUnrelated)) shown = [];
       if (used.some((key) => !shown.includes(key)))
         shown = [...new Set([...used, ...shown])].slice(0, PINS_MAX);
       // Keep any keys that the page pinned itself, such as the bank's.
@@ -130,11 +135,11 @@ function keysInUse(world: World): Bytes[] {
 }
 
 /** Whether the record is a command that has nothing to do with transactions. */
-const turnsAway = ({ event }: JournalRecord): boolean =>
+const isUnrelated = ({ event }: JournalRecord): boolean =>
   event.type === 'command/given' &&
   (event.command.type !== 'request' || isRaw(event.command.request));
 
-function scenePlace(): ScenePlace | null {
+function scenePlace(): RemoteSceneStatus | null {
   const { scene, steps, phase, hastens, asking, failure } = useScene.getState();
   if (scene === null) return isInScene() ? STARTING : null;
   return {

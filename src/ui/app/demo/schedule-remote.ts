@@ -3,7 +3,7 @@
 
 import { errorText } from '../../../base/assert.ts';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
-import type { ScenePlace, StepMove } from '../../../browser/protocol/remote.ts';
+import type { RemoteSceneStatus, StepMove } from '../../../browser/protocol/remote.ts';
 import { moveStep } from '../../../schedules/notation/edit-schedule.ts';
 import { pastedText } from '../../../schedules/notation/pasted-text.ts';
 import { printSchedule, printStep } from '../../../schedules/notation/print-schedule.ts';
@@ -15,7 +15,7 @@ import { planFrom } from '../../../schedules/schedule-link.ts';
 import { MODES } from '../../../sim/mark.ts';
 import { changeSchedule, openSchedule, writtenAt } from '../../actions/schedule-address.ts';
 import { routeNow } from '../../navigation/navigate.ts';
-import { wallPlace } from '../../screens/schedule/wall-steps.ts';
+import { scheduleSlideProgress } from '../../screens/schedule/slide-steps.ts';
 import { settled } from '../../state/settled.ts';
 
 export const isInSchedule = (): boolean => routeNow().screen === 'schedule';
@@ -30,13 +30,13 @@ function openPlan(): RunPlan {
   return read.plan;
 }
 
-export async function schedulePlace(): Promise<ScenePlace> {
+export async function schedulePlace(): Promise<RemoteSceneStatus> {
   await settled();
   const route = routeNow();
   const written = route.screen === 'schedule' ? writtenAt(route) : null;
   const read = written?.ok && written.text !== '' ? planFrom(written) : written;
   return {
-    ...wallPlace(),
+    ...scheduleSlideProgress(),
     busy: false,
     asking: false,
     failure: read?.ok === false ? read.reason : null,

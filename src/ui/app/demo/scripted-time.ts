@@ -6,13 +6,13 @@ import { must } from '../../../base/assert.ts';
 import { pendingWork } from '../../../browser/protocol/pending-work.ts';
 import { FRAMES_PER_SECOND } from '../../../browser/protocol/remote.ts';
 import type { UntilAnswer } from '../../../lab/verbs/answers.ts';
-import { isAlive } from '../../../projections/topics/cluster/questions.ts';
-import { isRoutine } from '../../../projections/pictures/cluster/message-look.ts';
+import { isAlive } from '../../../projections/topics/cluster/selectors.ts';
+import { isRoutine } from '../../../projections/pictures/cluster/message-style.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { isDefaultSpeed } from '../../actions/lesson/learn-time.ts';
+import { isDefaultSpeed } from '../../actions/lesson/lesson-speed.ts';
 import type { Live } from '../../state/cluster/live.ts';
-import { HEARTBEATS_FROM } from '../../state/cluster/tempo.ts';
+import { HEARTBEATS_FROM } from '../../state/cluster/message-visibility.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { conductorOf } from './frames.ts';
@@ -21,16 +21,16 @@ import { settled } from '../../state/settled.ts';
 /** Virtual time per second of video. At this speed, a message takes about a third of a second. */
 const DEMO_SPEED: Micros = 100_000;
 /** A wait keeps its speed for this many seconds of video, and then doubles it every two seconds. */
-const PATIENCE = 6;
+const RAMP_AFTER_SECONDS = 6;
 /** At a speed that shows heartbeats, they may be the topic, so a lull plays for this many seconds before speeding up. */
 const HEARTBEATS_WATCHED = 1.5;
 /** Each frame of a lull covers this factor more time than the last, so an election timeout takes about a second. */
 const LULL_GROWTH = 1.15;
 /** A lull is checked this often, so that the message that ends it is seen for most of its flight. */
-const GLANCE: Micros = 10_000;
+const LULL_CHECK: Micros = 10_000;
 
-let aimed: Promise<UntilAnswer> | null = null;
-let isAiming = false;
+let goal: Promise<UntilAnswer> | null = null;
+let isGoalPending = false;
 /** The number of frames in the current wait, and in its current lull. */
 let frames = 0;
 let lullFrames = 0;
@@ -47,22 +47,22 @@ export function aim(live: Live, condition: string, within: number | string): voi
   const { playing } = session.state();
   source.lookBack.backToNow();
   session.play();
-  isAiming = true;
-  aimed = conductorOf(live)
+  isGoalPending = true;
+  goal = conductorOf(live)
     .call.reach(condition, { within })
     .finally(() => {
-      isAiming = false;
+      isGoalPending = false;
       if (!playing) session.stop();
     });
 }
 
-export const outcome = (): Promise<UntilAnswer> => must(aimed, 'a condition');
+export const outcome = (): Promise<UntilAnswer> => must(goal, 'a condition');
 
 function hasGoal(): boolean {
   const { failure } = useViewer.getState();
   if (failure !== null) throw new Error(failure);
   const { scene, phase } = useScene.getState();
-  return isAiming || (scene !== null && (phase === 'running' || phase === 'coming'));
+  return isGoalPending || (scene !== null && (phase === 'running' || phase === 'coming'));
 }
 
 /** The script's calls to `window.lab` must all have started before time moves, however long they take to arrive. */
@@ -88,8 +88,8 @@ export async function advance(live: Live): Promise<boolean> {
 async function advanceAt(live: Live, speed: Micros): Promise<boolean> {
   const { session, source } = live;
   const { pump } = conductorOf(live).call;
-  const haste = 2 ** (Math.max(0, frames++ / FRAMES_PER_SECOND - PATIENCE) / 2);
-  const by = Math.ceil((speed * haste) / FRAMES_PER_SECOND);
+  const factor = 2 ** (Math.max(0, frames++ / FRAMES_PER_SECOND - RAMP_AFTER_SECONDS) / 2);
+  const by = Math.ceil((speed * factor) / FRAMES_PER_SECOND);
   const start = session.shownAt();
   let ended = false;
   // Virtual time does not move between two conditions of a lesson step. That takes real time, but must not use up frames.
@@ -101,7 +101,7 @@ async function advanceAt(live: Live, speed: Micros): Promise<boolean> {
   const end = start + Math.ceil(by * LULL_GROWTH ** Math.max(0, lullFrames++ - watched));
   while (!ended && hasGoal() && isLull(source.live) && session.shownAt() < end) {
     const idleBy = end - session.shownAt();
-    ({ ended } = await pump({ by: Math.min(Math.max(by, GLANCE), idleBy), idleBy }, true));
+    ({ ended } = await pump({ by: Math.min(Math.max(by, LULL_CHECK), idleBy), idleBy }, true));
   }
   if (ended || !isLull(source.live)) lullFrames = 0;
   return true;

@@ -2,13 +2,13 @@
 
 import type { KeyboardEventHandler, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { later } from '../../components/later.ts';
-import { Window } from '../../components/window.tsx';
+import { lazily } from '../../components/lazy-component.ts';
+import { Modal } from '../../components/modal.tsx';
 import { closeLayer } from '../../navigation/navigate.ts';
 import { useReader } from './reader-store.ts';
 import { Loading } from '../../components/loading.tsx';
 
-const Manual = later(() => import('./manual.tsx'), 'Manual');
+const Manual = lazily(() => import('./manual.tsx'), 'Manual');
 
 function close(): void {
   useReader.setState({ query: '', earlyQuery: null, contentsOpen: false });
@@ -54,7 +54,7 @@ function WhileLoading(): ReactNode {
 
 export function HelpDialog() {
   return (
-    <Window
+    <Modal
       title={t('Help')}
       className="help"
       closes={t('Close help')}
@@ -65,6 +65,6 @@ export function HelpDialog() {
       <Loading whileLoading={<WhileLoading />}>
         <Manual />
       </Loading>
-    </Window>
+    </Modal>
   );
 }

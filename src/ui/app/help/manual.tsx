@@ -21,10 +21,17 @@ import { useWhy } from '../../state/selection/why-store.ts';
 import { useSession } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { idOf, type Page } from './markdown.ts';
-import { presentPlace } from './moved.ts';
+import { currentPlace } from './moved.ts';
 import { allPages, groupName, groups, INDEX, isOnlyInEnglish } from './pages.ts';
-import { arrive, goBack, goTo, noteScroll, useReader, type Visit } from './reader-store.ts';
-import { placeFor, type Shown } from './screen-place.ts';
+import {
+  enterManual,
+  goBack,
+  goTo,
+  noteScroll,
+  useReader,
+  type ManualPosition,
+} from './reader-store.ts';
+import { placeFor, type HelpContext } from './screen-place.ts';
 import { Search } from './search-field.tsx';
 import { bestOf } from './search.ts';
 
@@ -42,7 +49,7 @@ function onKeyDown(event: KeyboardEvent): void {
   goBack();
 }
 
-function sceneKind(): Shown['scene'] {
+function sceneKind(): HelpContext['scene'] {
   const { scene } = useScene.getState();
   if (scene === null) return null;
   const kind = placeOf(scene.id)?.kind;
@@ -50,7 +57,7 @@ function sceneKind(): Shown['scene'] {
   return scene.challenge === null ? 'lesson' : 'challenge';
 }
 
-const shownNow = (session: Session): Shown => ({
+const shownNow = (session: Session): HelpContext => ({
   route: routeNow(),
   view: useViewer.getState().view,
   scene: sceneKind(),
@@ -62,7 +69,7 @@ export function Manual() {
   const { visit, earlier, query, contentsOpen } = useReader();
   const session = useSession();
   useLayoutEffect(() => {
-    arrive(presentPlace(routeNow().help ?? ''), placeFor(shownNow(session)));
+    enterManual(currentPlace(routeNow().help ?? ''), placeFor(shownNow(session)));
     // The manual has its own Back button, so its pages share one browser history entry.
     const showPlace = (): void => {
       if (routeNow().help !== undefined) openHelp(useReader.getState().visit.place);
@@ -154,7 +161,7 @@ function showMatch(heading: Element, sought: string, article: HTMLElement): void
   if (box.bottom > view.bottom) article.scrollTop += box.top - view.top - view.height / 4;
 }
 
-function Article({ page, visit, hidden }: { page: Page; visit: Visit; hidden: boolean }) {
+function Article({ page, visit, hidden }: { page: Page; visit: ManualPosition; hidden: boolean }) {
   const article = useRef<HTMLElement>(null);
   const html = useMemo(() => ({ __html: page.html() }), [page]);
   useLayoutEffect(() => {

@@ -6,7 +6,7 @@ import MarkdownIt, { type Token } from 'markdown-it';
 import { t } from '../../../language/translate.ts';
 import { pictureHtml } from './pictures.ts';
 
-export interface Section {
+export interface PageSection {
   /** Generated the way GitHub does it, so that a link works both there and in Help. */
   readonly anchor: string;
   readonly heading: string;
@@ -21,7 +21,7 @@ export interface Page {
   /** The file name, such as `views.md`. */
   readonly name: string;
   readonly title: string;
-  readonly sections: readonly Section[];
+  readonly sections: readonly PageSection[];
   /** The targets of the page's links, as written. */
   readonly links: readonly string[];
   readonly html: () => string;
@@ -31,7 +31,7 @@ export interface Page {
 export const idOf = (anchor: string): string => `help-${anchor}`;
 
 /** Resolves a link on the page `from`, or returns null if it leads outside the manual. */
-export function placeOf(href: string, from: string): string | null {
+export function linkTargetOf(href: string, from: string): string | null {
   if (href.startsWith('#')) return `${from}${href}`;
   return /^(?:\.\/|\.\.\/manual\/)?([\w-]+\.md(?:#.*)?)$/.exec(href)?.[1] ?? null;
 }
@@ -54,7 +54,7 @@ markdown.renderer.rules['image'] = (tokens, i) =>
 export function readPage(name: string, source: string, anchors: readonly string[] = []): Page {
   const tokens = markdown.parse(source.replace(MARKERS, ''), {});
   const slugger = new Slugger();
-  const sections: Section[] = [];
+  const sections: PageSection[] = [];
   const links: string[] = [];
   let columns: string[] = [];
   let column = 0;
@@ -89,7 +89,7 @@ function routeLinks(inline: readonly Token[], page: string): string[] {
   return inline.flatMap((token, i) => {
     if (token.type !== 'link_open') return [];
     const href = String(token.attrGet('href'));
-    const place = placeOf(href, page);
+    const place = linkTargetOf(href, page);
     if (place !== null) {
       token.attrs = [
         ['href', `#/${place}`],

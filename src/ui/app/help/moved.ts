@@ -64,6 +64,6 @@ const MOVED: Readonly<Record<string, string>> = {
 };
 
 /** Resolves a location, such as `views.md#keyboard`, to its current address. */
-export const presentPlace = (place: string): string => MOVED[place] ?? place;
+export const currentPlace = (place: string): string => MOVED[place] ?? place;
 
 export const movedPlaces = (): [from: string, to: string][] => Object.entries(MOVED);

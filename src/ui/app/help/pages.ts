@@ -2,11 +2,11 @@
 
 import { ENGLISH, languageNow, perLanguage, t } from '../../../language/translate.ts';
 import { GLOSSARY, glossarySource } from './glossary.ts';
-import { placeOf, readPage, type Page } from './markdown.ts';
+import { linkTargetOf, readPage, type Page } from './markdown.ts';
 import { translatedTitle } from './titles.ts';
 import { translatedPages } from './translated-pages.ts';
 
-export interface Group {
+export interface PageGroup {
   readonly title: string;
   readonly pages: readonly Page[];
 }
@@ -21,7 +21,7 @@ const SOURCES = import.meta.glob<string>(['../../../manual/*.md', '!**/*.*.md'],
 });
 
 /** Parsed when Help first opens, not when this module is fetched ahead of time. */
-export const groups = perLanguage((): readonly Group[] => {
+export const groups = perLanguage((): readonly PageGroup[] => {
   const texts = new Map(
     Object.entries(SOURCES).map(([path, text]) => [path.replace(/.*\//, ''), text]),
   );
@@ -46,7 +46,7 @@ export const groups = perLanguage((): readonly Group[] => {
     { title: '', pages: take(INDEX) },
     ...tables.map(({ title, links }) => ({
       title: translatedTitle(title),
-      pages: links.flatMap((href) => take(placeOf(href, INDEX) ?? '')),
+      pages: links.flatMap((href) => take(linkTargetOf(href, INDEX) ?? '')),
     })),
     { title: t('More'), pages: [...texts.keys()].flatMap(take) },
   ].filter(({ pages }) => pages.length > 0);

@@ -3,7 +3,7 @@
 
 import { create } from 'zustand';
 
-export interface Visit {
+export interface ManualPosition {
   /** A page and an optional anchor, such as `why.md#limits`. Empty until Help first opens. */
   readonly place: string;
   /** The scroll position when the user left the page, or null to scroll to the anchor. */
@@ -15,8 +15,8 @@ export interface Visit {
 }
 
 interface Reader {
-  readonly visit: Visit;
-  readonly earlier: readonly Visit[];
+  readonly visit: ManualPosition;
+  readonly earlier: readonly ManualPosition[];
   readonly query: string;
   /** A query that was typed while the manual was still loading. */
   readonly earlyQuery: string | null;
@@ -24,7 +24,7 @@ interface Reader {
   readonly contentsOpen: boolean;
 }
 
-const VISITS_KEPT = 100;
+const HISTORY_MAX = 100;
 
 export const useReader = create<Reader>()(() => ({
   visit: { place: '', scrollTop: null, query: '' },
@@ -43,7 +43,7 @@ export const noteScroll = (top: number): void => void (scrollTop = top);
 let screenPlace = '';
 
 /** Opens the location that the URL names. Without one, Help resumes where it was closed, unless the screen has changed. */
-export function arrive(named: string, forScreen: string): void {
+export function enterManual(named: string, forScreen: string): void {
   const { visit, query } = useReader.getState();
   const isResumed = named === '' ? forScreen === screenPlace : named === visit.place;
   screenPlace = forScreen;
@@ -57,7 +57,7 @@ export const goTo = (place: string, sought = useReader.getState().query): void =
   useReader.setState(({ visit, earlier, query }) => ({
     visit: { place, scrollTop: null, query: '', sought },
     earlier:
-      visit.place === '' ? [] : [...earlier, { ...visit, scrollTop, query }].slice(-VISITS_KEPT),
+      visit.place === '' ? [] : [...earlier, { ...visit, scrollTop, query }].slice(-HISTORY_MAX),
     query: '',
     contentsOpen: false,
   }));

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { TEACHERS_PAGES, type Route } from '../../navigation/route.ts';
 import { allPages } from './pages.ts';
-import { arrive, goTo, useReader } from './reader-store.ts';
-import { placeFor, type Shown } from './screen-place.ts';
+import { enterManual, goTo, useReader } from './reader-store.ts';
+import { placeFor, type HelpContext } from './screen-place.ts';
 
-const on = (route: Route, more: Partial<Shown> = {}): string =>
+const on = (route: Route, more: Partial<HelpContext> = {}): string =>
   placeFor({ route, view: null, scene: null, isWhyOpen: false, isPlayground: false, ...more });
 
 const BENCH: Route = { screen: 'bench' };
@@ -40,7 +40,7 @@ test('each screen has a place of its own, and the manual has that place', () => 
 
 test('Help goes on where it was closed, until it is opened on another screen', () => {
   const opened = (named: string, forScreen: string): string => {
-    arrive(named, forScreen);
+    enterManual(named, forScreen);
     return useReader.getState().visit.place;
   };
   expect(opened('', 'why.md')).toBe('why.md');

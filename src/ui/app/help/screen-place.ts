@@ -1,9 +1,9 @@
 // Chooses the section of the manual that Help opens for the current screen.
 
-import { rowOf, type ViewName } from '../../../projections/pictures/views/names.ts';
+import { viewRowOf, type ViewName } from '../../../projections/pictures/views/names.ts';
 import { isOnBench, type Route, type TeachersPage } from '../../navigation/route.ts';
 
-export interface Shown {
+export interface HelpContext {
   readonly route: Route;
   /** The workbench's view, or null if the user has not chosen one. */
   readonly view: ViewName | null;
@@ -22,7 +22,7 @@ const TEACHERS: Readonly<Record<TeachersPage, string>> = {
   gradebook: 'grading.md#grade-an-assignment',
 };
 
-const SCENES: Readonly<Record<NonNullable<Shown['scene']>, string>> = {
+const SCENES: Readonly<Record<NonNullable<HelpContext['scene']>, string>> = {
   lesson: 'course.md#lessons',
   challenge: 'course.md#challenges',
   story: 'course.md#true-stories',
@@ -30,9 +30,9 @@ const SCENES: Readonly<Record<NonNullable<Shown['scene']>, string>> = {
 };
 
 const viewPlace = (view: ViewName | null): string =>
-  view === null ? 'workbench.md' : rowOf(view).manual;
+  view === null ? 'workbench.md' : viewRowOf(view).manual;
 
-export function placeFor({ route, view, scene, isWhyOpen, isPlayground }: Shown): string {
+export function placeFor({ route, view, scene, isWhyOpen, isPlayground }: HelpContext): string {
   if (route.whatIf !== undefined) return 'what-if.md';
   if (route.why !== undefined || isWhyOpen) return 'why.md';
   if (route.present === true && scene !== 'challenge') return 'teaching.md#presenting';

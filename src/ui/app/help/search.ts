@@ -1,10 +1,10 @@
 // Searches the manual's sections, and builds the excerpts for the results.
 
 import { ENGLISH, languageNow, perLanguage } from '../../../language/translate.ts';
-import { TextIndex, type Found, type Searchable } from '../search/text-search.ts';
-import { answers, formsIn, matchesIn, soughtWords } from '../search/words.ts';
+import { TextIndex, type SearchHit, type Searchable } from '../search/text-search.ts';
+import { matchesWord, formsIn, matchesIn, queryWords } from '../search/words.ts';
 import { GLOSSARY, namesAt } from './glossary.ts';
-import type { Page, Section } from './markdown.ts';
+import type { Page, PageSection } from './markdown.ts';
 import { allPages, isAboutSource } from './pages.ts';
 
 export interface ManualSection extends Searchable {
@@ -24,7 +24,7 @@ const WEIGHTS: Readonly<Record<string, number>> = {
 };
 
 /** In another language, a page is also found by its English title, and a term by each of its names. */
-function otherNames({ name }: Page, { anchor, level, heading }: Section): string {
+function otherNames({ name }: Page, { anchor, level, heading }: PageSection): string {
   if (languageNow() === ENGLISH) return '';
   if (level === 1) return heading;
   return name === GLOSSARY ? namesAt(anchor) : '';
@@ -51,7 +51,7 @@ export const manualIndex = perLanguage(
  * Pages about the source code and event names rank last, unless the query matches one of their headings and other pages
  * only mention it.
  */
-function rankOf({ item: { page }, fit }: Found<ManualSection>): number {
+function rankOf({ item: { page }, fit }: SearchHit<ManualSection>): number {
   const isSource = isAboutSource(page);
   if (!isSource && page !== 'events.md') return fit === 'text' ? 2 : 0;
   if (fit === 'name') return 1;
@@ -59,24 +59,24 @@ function rankOf({ item: { page }, fit }: Found<ManualSection>): number {
 }
 
 /** Returns the best match first. */
-export const searchManual = (query: string): Found<ManualSection>[] =>
+export const searchManual = (query: string): SearchHit<ManualSection>[] =>
   manualIndex()
     .search(query)
     .toSorted((a, b) => rankOf(a) - rankOf(b));
 
 /** The index of the first text that matches the query best, or -1 if none has any of its words. */
 export function bestOf(texts: readonly string[], query: string): number {
-  const words = soughtWords(query);
+  const words = queryWords(query);
   const scores = texts.map(formsIn).map((forms) =>
     // A long word carries more information than a short one.
-    words.reduce((sum, word) => sum + (answers(forms, word) ? word.length : 0), 0),
+    words.reduce((sum, word) => sum + (matchesWord(forms, word) ? word.length : 0), 0),
   );
   return scores.indexOf(Math.max(1, ...scores));
 }
 
 /** Returns the text around the densest cluster of query words, in pieces. Every second piece is a match. */
 export function excerptOf(text: string, query: string): string[] {
-  const matches = matchesIn(text, soughtWords(query));
+  const matches = matchesIn(text, queryWords(query));
   const near = matches.map(({ at }) => {
     const following = matches.filter((each) => each.at >= at && each.at < at + 2 * BEFORE);
     return new Set(following.map(({ word }) => word)).size;

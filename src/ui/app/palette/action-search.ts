@@ -4,8 +4,8 @@
 import { t } from '../../../language/translate.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import type { Action } from '../../actions/table/action.ts';
-import { answers, firstWordOf, formsIn, soughtWords, stemOf } from '../search/words.ts';
-import { actionRow, linesOfAction, type Section } from './row.ts';
+import { matchesWord, firstWordOf, formsIn, queryWords, stemOf } from '../search/words.ts';
+import { actionRow, linesOfAction, type PaletteSection } from './row.ts';
 
 export interface FoundAction {
   readonly action: Action;
@@ -17,7 +17,7 @@ export interface FoundAction {
 }
 
 /** The actions of these menus only change what is shown. */
-const LOOKS: ReadonlySet<Action['place']> = new Set(['views', 'panels', 'page']);
+const DISPLAY_MENUS: ReadonlySet<Action['place']> = new Set(['views', 'panels', 'page']);
 
 /** The cluster's zoom levels have no tabs, but count as views here. */
 const menuOf = ({ place, section }: Action): Action['place'] =>
@@ -25,12 +25,12 @@ const menuOf = ({ place, section }: Action): Action['place'] =>
 
 /** Ranks available actions first, then by how well the title matches. Ties keep the order of the action table. */
 export function searchActions(actions: readonly Action[], query: string): FoundAction[] {
-  const words = soughtWords(query);
+  const words = queryWords(query);
   const last = words.at(-1);
   if (last === undefined) return [];
   const stems = words.slice(0, -1).map(stemOf);
   const hasLast = (forms: readonly string[]): boolean =>
-    /^\p{L}$/u.test(last) ? forms.some((form) => form.startsWith(last)) : answers(forms, last);
+    /^\p{L}$/u.test(last) ? forms.some((form) => form.startsWith(last)) : matchesWord(forms, last);
   const spells = (forms: readonly string[]): boolean =>
     hasLast(forms) && stems.every((stem) => forms.includes(stem));
   return actions
@@ -38,17 +38,18 @@ export function searchActions(actions: readonly Action[], query: string): FoundA
       const { title, label, keywords = [], heading = '', under = [] } = action;
       const names = [title, label, ...keywords].join();
       const all = formsIn([names, heading, ...under, ...linesOfAction(action)].join());
-      if (!hasLast(all) || !words.slice(0, -1).every((word) => answers(all, word))) return [];
+      if (!hasLast(all) || !words.slice(0, -1).every((word) => matchesWord(all, word))) return [];
       const own = formsIn(title ?? label);
       const verbs = formsIn([firstWordOf(title ?? label), firstWordOf(label), ...keywords].join());
       // Typing “leader” asks about the leader, and must not kill it.
-      const hasVerb = LOOKS.has(menuOf(action)) || words.some((word) => answers(verbs, word));
+      const hasVerb =
+        DISPLAY_MENUS.has(menuOf(action)) || words.some((word) => matchesWord(verbs, word));
       const isNamed = hasVerb && spells(formsIn(names));
       const misses = [
         action.unavailable !== undefined,
         !isNamed,
         !spells(own),
-        !answers(own.slice(0, 1), words[0] ?? ''),
+        !matchesWord(own.slice(0, 1), words[0] ?? ''),
       ];
       return { action, isNamed, rank: misses.reduce((sum, miss) => 2 * sum + Number(miss), 0) };
     })
@@ -56,12 +57,12 @@ export function searchActions(actions: readonly Action[], query: string): FoundA
 }
 
 function groupOf(action: Action): string {
-  const { thing } = action;
-  switch (thing?.type) {
+  const { entity } = action;
+  switch (entity?.type) {
     case 'node':
-      return nodeName(thing.node);
+      return nodeName(entity.node);
     case 'region':
-      return t('Region {region}', { region: thing.region });
+      return t('Region {region}', { region: entity.region });
     case 'link':
       return t('Links');
     case 'message':
@@ -91,11 +92,14 @@ function groupOf(action: Action): string {
 }
 
 /** Groups the selection's actions first, then the general ones, then those of each entity. */
-export function actionGroups(actions: readonly Action[], selected: readonly Action[]): Section[] {
+export function actionGroups(
+  actions: readonly Action[],
+  selected: readonly Action[],
+): PaletteSection[] {
   const taken = new Set(selected.map(({ id }) => id));
   const others = actions
     .filter(({ id }) => !taken.has(id))
-    .toSorted((a, b) => Number(a.thing !== undefined) - Number(b.thing !== undefined));
+    .toSorted((a, b) => Number(a.entity !== undefined) - Number(b.entity !== undefined));
   const groups = new Map<string, Action[]>([[t('For the selection'), [...selected]]]);
   for (const action of others) {
     const title = groupOf(action);

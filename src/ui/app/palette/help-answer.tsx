@@ -20,7 +20,7 @@ export function HelpVerb({ verb, onFill }: Props & { readonly verb: NamedVerb })
   const { source } = useLive();
   const { usage, aliases, before = [] } = verb;
   return (
-    <div className="palette-told palette-help">
+    <div className="palette-result palette-help">
       <code>{usage}</code>
       <p>{whatOf(verb)}</p>
       {aliases.length > 0 && <p>{t('Also: {aliases}', { aliases: series(aliases) })}</p>}
@@ -38,7 +38,7 @@ export function HelpVerb({ verb, onFill }: Props & { readonly verb: NamedVerb })
 export function HelpGroups({ onFill }: Props): ReactNode {
   const { source } = useLive();
   return (
-    <div className="palette-told palette-help">
+    <div className="palette-result palette-help">
       {advisedGroups().map(({ title, verbs }) => (
         <div key={title()} className="palette-verbs">
           <h3>{title()}</h3>

@@ -2,12 +2,12 @@
 
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { clearCommandLog, useCommandLog, type LogEntry } from '../../actions/command-log.ts';
+import { clearCommandLog, useCommandLog, type CommandLogEntry } from '../../actions/command-log.ts';
 import { Ticked } from '../../components/ticked.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { copyText } from '../../platform/clipboard.ts';
 import { useLive } from '../../state/cluster/live.ts';
-import { Answer, useBrief, type Fill } from './answer.tsx';
+import { Answer, useSummary, type Fill } from './command-answer.tsx';
 import { PROMPT_ID } from './early-line.ts';
 import { needsReading } from './use-line.ts';
 
@@ -31,7 +31,7 @@ export function LastCommands({ onFill }: { readonly onFill: Fill }): ReactNode {
     if (reached !== '' && last instanceof HTMLElement) log.current?.scrollTo(0, last.offsetTop);
   }, [reached]);
   if (newest === undefined) return null;
-  const isWhole = showsAll || isUnread;
+  const isExpanded = showsAll || isUnread;
   const shown = showsAll ? entries : entries.slice(isUnread || phone ? -1 : -3);
   const fill: Fill = (line) => {
     onFill(line);
@@ -48,7 +48,7 @@ export function LastCommands({ onFill }: { readonly onFill: Fill }): ReactNode {
     <section className="palette-past" aria-label={t('Your last commands')} data-all={showsAll}>
       <div className="palette-past-head">
         <h2>{t('Your last commands')}</h2>
-        {isWhole && (
+        {isExpanded && (
           <button type="button" onClick={copyAll}>
             {t('Copy')}
           </button>
@@ -72,15 +72,15 @@ export function LastCommands({ onFill }: { readonly onFill: Fill }): ReactNode {
         className="palette-log"
         role="log"
         aria-label={t('Answers')}
-        data-whole={isWhole}
-        tabIndex={isWhole ? 0 : undefined}
+        data-whole={isExpanded}
+        tabIndex={isExpanded ? 0 : undefined}
         ref={log}
       >
         {shown.map((entry) =>
-          isWhole ? (
+          isExpanded ? (
             <Answer key={entry.id} entry={entry} onFill={fill} />
           ) : (
-            <Brief key={entry.id} entry={entry} />
+            <EntrySummary key={entry.id} entry={entry} />
           ),
         )}
       </div>
@@ -88,8 +88,8 @@ export function LastCommands({ onFill }: { readonly onFill: Fill }): ReactNode {
   );
 }
 
-function Brief({ entry }: { readonly entry: LogEntry }): ReactNode {
-  const words = useBrief(entry);
+function EntrySummary({ entry }: { readonly entry: CommandLogEntry }): ReactNode {
+  const words = useSummary(entry);
   return (
     <p className="palette-brief">
       <code className="ellipsis">{entry.line}</code>{' '}

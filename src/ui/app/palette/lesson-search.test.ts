@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { ITEMS } from '../../../lessons/road.ts';
 import { readScene } from '../../../scenes/scene-reader.ts';
 import { TextIndex } from '../search/text-search.ts';
-import { builtInLessons, ownLessons } from './lesson-search.ts';
+import { builtInLessons, customLessons } from './lesson-search.ts';
 
 const lessons = builtInLessons();
 const index = new TextIndex(lessons);
@@ -94,6 +94,6 @@ test('one’s own lesson is found by a word of an answer', () => {
     ],
   });
   if (!read.ok) throw new Error(JSON.stringify(read.problem));
-  const own = new TextIndex(ownLessons([read.scene], []));
+  const own = new TextIndex(customLessons([read.scene], []));
   expect(own.search('zebras')).toMatchObject([{ item: { id: 'mine', label: 'Your lesson' } }]);
 });

@@ -2,7 +2,7 @@
 
 import { findExercise } from '../../../exercises/catalog.ts';
 import type { Exercise } from '../../../exercises/exercise.ts';
-import { isText, ownedText, type Text } from '../../../language/authored.ts';
+import { isText, ownedText, type LocalizedText } from '../../../language/authored.ts';
 import { ENGLISH, inEnglish, languageNow, paragraph, t } from '../../../language/translate.ts';
 import { keywordsOf } from '../../../lessons/keywords.ts';
 import {
@@ -36,7 +36,7 @@ const READ = new Set(
   'title say question text note why rule tag name task solved because hints'.split(' '),
 );
 
-function textsIn(value: unknown, isRead: boolean): Text[] {
+function textsIn(value: unknown, isRead: boolean): LocalizedText[] {
   if (typeof value === 'string') return isRead ? [value] : [];
   if (typeof value !== 'object' || value === null) return [];
   if (Array.isArray(value)) return value.flatMap((each) => textsIn(each, isRead));
@@ -46,7 +46,7 @@ function textsIn(value: unknown, isRead: boolean): Text[] {
   );
 }
 
-const readText = (fields: unknown, say: (text: Text) => string): string =>
+const readText = (fields: unknown, say: (text: LocalizedText) => string): string =>
   paragraph(textsIn(fields, false).map(say)).replace(/\{\{.*?\}\}/g, '');
 
 const sceneWords = (scene: Scene | SceneSource): Words => ({
@@ -132,7 +132,7 @@ export const classicCases = (): Lesson[] =>
     })),
   );
 
-export function ownLessons(scenes: readonly Scene[], exercises: readonly Exercise[]): Lesson[] {
+export function customLessons(scenes: readonly Scene[], exercises: readonly Exercise[]): Lesson[] {
   const own = (id: string, kind: ItemKind, label: string, words: Words): Lesson => ({
     ...words,
     id,

@@ -2,30 +2,30 @@
 // palette.
 
 import { onLanguageChange } from '../../../language/translate.ts';
-import { storedExercises } from '../../state/library/own-exercises.ts';
-import { useOwnScenes } from '../../state/library/own-scenes.ts';
+import { storedExercises } from '../../state/library/custom-exercises.ts';
+import { useCustomScenes } from '../../state/library/custom-scenes.ts';
 import { manualIndex, searchManual } from '../help/search.ts';
 import { TextIndex } from '../search/text-search.ts';
 import { exerciseIn } from '../../../exercises/exercise-file.ts';
-import { builtInLessons, classicCases, ownLessons } from './lesson-search.ts';
-import type { Library } from './rows.ts';
+import { builtInLessons, classicCases, customLessons } from './lesson-search.ts';
+import type { SearchLibrary } from './rows.ts';
 import { inNextTask } from '../../clock/timers.ts';
 
-let kept: Promise<Library> | null = null;
+let cached: Promise<SearchLibrary> | null = null;
 
-const forget = (): void => void (kept = null);
+const forget = (): void => void (cached = null);
 onLanguageChange(forget);
-useOwnScenes.subscribe(forget);
+useCustomScenes.subscribe(forget);
 storedExercises.use.subscribe(forget);
 
-async function build(): Promise<Library> {
+async function build(): Promise<SearchLibrary> {
   const exercises = storedExercises.use
     .getState()
     .entries.map(({ value }) => exerciseIn(value.file));
   const lessons = [
     ...builtInLessons(),
     ...classicCases(),
-    ...ownLessons(useOwnScenes.getState().scenes, exercises),
+    ...customLessons(useCustomScenes.getState().scenes, exercises),
   ];
   const index = new TextIndex(lessons);
   await index.prepare();
@@ -33,9 +33,11 @@ async function build(): Promise<Library> {
 }
 
 /** `onLessons` is called as soon as the lessons are indexed. */
-export async function openLibrary(onLessons?: (library: Library) => void): Promise<Library> {
-  kept ??= build();
-  const library = await kept;
+export async function openLibrary(
+  onLessons?: (library: SearchLibrary) => void,
+): Promise<SearchLibrary> {
+  cached ??= build();
+  const library = await cached;
   onLessons?.(library);
   // Let the lessons render before parsing the manual.
   await new Promise<void>(inNextTask);

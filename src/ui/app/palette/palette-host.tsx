@@ -2,27 +2,29 @@
 
 import { useEffect, type ReactNode } from 'react';
 import { openWorkbench } from '../../actions/cluster-screen.ts';
-import { later } from '../../components/later.ts';
+import { lazily } from '../../components/lazy-component.ts';
 import { FIELDS, isInside, listenToKeys } from '../../navigation/keys.ts';
 import { routeNow, setMode, useNavigation, useRoute } from '../../navigation/navigate.ts';
 import {
   closePalette,
   openPalette,
   usePalette,
-  type Opening,
+  type PaletteOptions,
 } from '../../state/selection/palette-store.ts';
 import { usePanels } from '../../state/selection/panels.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { hasEarlyLines, PROMPT_ID, startEarlyLine, takeEarlyLine } from './early-line.ts';
-import { homeOf, type Home } from './home.ts';
+import { placementOf, type PalettePlacement } from './placement.ts';
 import { Loading } from '../../components/loading.tsx';
 
-const PagePalette = later(() => import('./palette.tsx'), 'PagePalette');
+const PagePalette = lazily(() => import('./palette.tsx'), 'PagePalette');
 
 /** Renders the palette on the course, the landing pages and a schedule. The workbench renders its own. */
 export function PaletteHost({ hasCluster }: { readonly hasCluster: boolean }): ReactNode {
   const isOpen = usePalette(({ opened }) => opened !== null);
-  const isPage = useRoute((route) => homeOf(route, { hasCluster, isChallenge: false }) === 'page');
+  const isPage = useRoute(
+    (route) => placementOf(route, { hasCluster, isChallenge: false }) === 'page',
+  );
   useEffect(() => hostPalette(hasCluster), [hasCluster]);
   return (
     isOpen &&
@@ -38,33 +40,33 @@ const isInPalette = (): boolean =>
   document.activeElement?.matches('.palette *, .palette-early') ?? false;
 
 function hostPalette(hasCluster: boolean): () => void {
-  const home = (): Home => {
+  const placement = (): PalettePlacement => {
     const isChallenge = (useScene.getState().scene?.challenge ?? null) !== null;
-    return homeOf(routeNow(), { hasCluster, isChallenge });
+    return placementOf(routeNow(), { hasCluster, isChallenge });
   };
   let opener: Element | null = null;
-  let isLeading = false;
-  const show = ({ text, chosen }: Opening): void => {
-    const where = home();
+  let isNavigating = false;
+  const show = ({ text, chosen }: PaletteOptions): void => {
+    const where = placement();
     if (where === null) return closePalette();
     if (!isInPalette()) opener = document.activeElement;
     if (document.getElementById(PROMPT_ID) === null) startEarlyLine(text);
     if (where !== 'away' && chosen === undefined) return undefined;
-    isLeading = true;
+    isNavigating = true;
     if (routeNow().screen === 'scene') setMode({ tools: true });
     else openWorkbench();
-    isLeading = false;
+    isNavigating = false;
     return undefined;
   };
   const stops = [
-    listenToKeys('palette', (event) => (home() === null ? null : keyAction(event))),
+    listenToKeys('palette', (event) => (placement() === null ? null : keyAction(event))),
     usePalette.subscribe(({ opened }, before) => {
       if (opened !== null) show(opened);
       else if (before.opened !== null) returnFocus(opener);
     }),
     useNavigation.subscribe(({ visit }, before) => {
-      const where = home();
-      if (!isLeading && (visit !== before.visit || where === null || where === 'away'))
+      const where = placement();
+      if (!isNavigating && (visit !== before.visit || where === null || where === 'away'))
         closePalette();
     }),
     // A side panel that the user clicks open replaces the palette, but one that opens by itself must not interrupt

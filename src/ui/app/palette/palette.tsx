@@ -5,17 +5,17 @@ import { useCombobox } from 'downshift';
 import { useEffect, useMemo, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { typeScale } from '../../components/use-size.ts';
-import { aimAt } from '../../state/selection/aim-store.ts';
+import { setPreview } from '../../state/selection/preview-store.ts';
 import { closePalette } from '../../state/selection/palette-store.ts';
 import { useLive } from '../../state/cluster/live.ts';
 import { PROMPT_ID } from './early-line.ts';
 import { LastCommands } from './last-commands.tsx';
 import { Prompt } from './prompt.tsx';
 import { RowList } from './row-list.tsx';
-import { linesOfAction, type Row } from './row.ts';
+import { linesOfAction, type PaletteRow } from './row.ts';
 import { completionRows } from './rows.ts';
-import { useLine, type Line, type LineState } from './use-line.ts';
-import { useListing, type Place } from './use-listing.ts';
+import { useLine, type PaletteLine, type LineState } from './use-line.ts';
+import { useListing, type PaletteContext } from './use-listing.ts';
 
 export function Palette(): ReactNode {
   const live = useLive();
@@ -71,7 +71,7 @@ interface Choice {
   readonly text: LineState['text'];
 }
 
-function Panel({ place }: { readonly place: Place }): ReactNode {
+function Panel({ place }: { readonly place: PaletteContext }): ReactNode {
   const line = useLine(place);
   const { state } = line;
   const { sections, lead, isLoading } = useListing(place, state);
@@ -80,7 +80,7 @@ function Panel({ place }: { readonly place: Place }): ReactNode {
   if (choice !== null && choice.text !== state.text) setChoice(null);
   const index = rows.findIndex(({ id }) => id === (choice?.id ?? lead));
   const row = rows[index];
-  const choose = (chosen: Row | undefined): void =>
+  const choose = (chosen: PaletteRow | undefined): void =>
     setChoice(chosen === undefined ? null : { id: chosen.id, text: state.text });
   const combobox = useCombobox({
     items: rows,
@@ -96,16 +96,16 @@ function Panel({ place }: { readonly place: Place }): ReactNode {
       if (type === BY.MenuMouseLeave) choose(undefined);
     },
   });
-  const aimed = place.isSearch ? undefined : row?.action;
+  const hovered = place.isSearch ? undefined : row?.action;
   useEffect(() => {
-    if (aimed === undefined || aimed.unavailable !== undefined) return undefined;
-    aimAt(aimed);
-    return () => aimAt(null);
-  }, [aimed]);
-  const take = ({ deed }: Row, stays: boolean): void => {
+    if (hovered === undefined || hovered.unavailable !== undefined) return undefined;
+    setPreview(hovered);
+    return () => setPreview(null);
+  }, [hovered]);
+  const take = ({ effect }: PaletteRow, stays: boolean): void => {
     // When a “more” row expands, highlight the first of the rows that replace it.
-    if (deed.type === 'more') setChoice({ id: deed.next, text: state.text });
-    void line.take(deed, stays);
+    if (effect.type === 'more') setChoice({ id: effect.next, text: state.text });
+    void line.take(effect, stays);
   };
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {
     const act = keyAction(event, { place, line, row, index, isChosen: choice !== null, take });
@@ -132,17 +132,17 @@ function Panel({ place }: { readonly place: Place }): ReactNode {
   );
 }
 
-interface AtKey {
-  readonly place: Place;
-  readonly line: Line;
-  readonly row: Row | undefined;
+interface KeyContext {
+  readonly place: PaletteContext;
+  readonly line: PaletteLine;
+  readonly row: PaletteRow | undefined;
   readonly index: number;
   readonly isChosen: boolean;
-  readonly take: (row: Row, stays: boolean) => void;
+  readonly take: (row: PaletteRow, stays: boolean) => void;
 }
 
 /** Returns null to leave the key to Downshift, or `native` to leave it to the input. */
-function keyAction(event: KeyboardEvent, at: AtKey): (() => void) | 'native' | null {
+function keyAction(event: KeyboardEvent, at: KeyContext): (() => void) | 'native' | null {
   const { key, shiftKey } = event;
   const { place, line, row, index } = at;
   const { text, recalled } = line.state;
@@ -170,14 +170,16 @@ function keyAction(event: KeyboardEvent, at: AtKey): (() => void) | 'native' | n
 }
 
 /** Tab inserts the chosen row's line, or else the first completion. If there is none, focus moves on as usual. */
-function completion({ place, line, row, isChosen }: AtKey): (() => void) | null {
+function completion({ place, line, row, isChosen }: KeyContext): (() => void) | null {
   const { text, cursor } = line.state;
   const [own, ...others] = isChosen && row?.action ? linesOfAction(row.action) : [];
   if (own !== undefined && others.length === 0 && own !== text) return () => line.write(own);
   if (place.isSearch) return null;
   const [first] = completionRows(text, cursor, place.live.source.world);
-  const deed = row?.deed.type === 'complete' ? row.deed : first?.deed;
-  return deed?.type === 'complete' && deed.text !== text ? () => void line.take(deed, true) : null;
+  const effect = row?.effect.type === 'complete' ? row.effect : first?.effect;
+  return effect?.type === 'complete' && effect.text !== text
+    ? () => void line.take(effect, true)
+    : null;
 }
 
 function KeyHints({ isSearch }: { readonly isSearch: boolean }): ReactNode {

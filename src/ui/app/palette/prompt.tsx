@@ -6,14 +6,14 @@ import { usageLeft, verbIn } from '../../../lab/console/line-verb.ts';
 import { t } from '../../../language/translate.ts';
 import { Icon } from '../../components/icon.tsx';
 import { closePalette } from '../../state/selection/palette-store.ts';
-import type { Row } from './row.ts';
+import type { PaletteRow } from './row.ts';
 import { pastedLine } from './typed-schedule.ts';
-import type { Line } from './use-line.ts';
+import type { PaletteLine } from './use-line.ts';
 
 interface Props {
-  readonly line: Line;
+  readonly line: PaletteLine;
   readonly isSearch: boolean;
-  readonly combobox: UseComboboxReturnValue<Row>;
+  readonly combobox: UseComboboxReturnValue<PaletteRow>;
   readonly onKeyDown: KeyboardEventHandler<HTMLInputElement>;
 }
 

@@ -3,24 +3,24 @@
 import type { UseComboboxReturnValue } from 'downshift';
 import { useLayoutEffect, useMemo, useRef, useState, type ReactNode, type UIEvent } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { Cost } from '../../../projections/topics/status/cost-words.ts';
+import type { LossCost } from '../../../projections/topics/status/cost-words.ts';
 import { Icon } from '../../components/icon.tsx';
 import { Ticked } from '../../components/ticked.tsx';
-import { linesOfAction, type Row, type Section } from './row.ts';
+import { linesOfAction, type PaletteRow, type PaletteSection } from './row.ts';
 
 interface Props {
-  readonly sections: readonly Section[];
+  readonly sections: readonly PaletteSection[];
   readonly text: string;
   readonly isLoading: boolean;
-  readonly combobox: UseComboboxReturnValue<Row>;
-  readonly onChoose: (row: Row) => void;
-  readonly onTake: (row: Row, stays: boolean) => void;
+  readonly combobox: UseComboboxReturnValue<PaletteRow>;
+  readonly onChoose: (row: PaletteRow) => void;
+  readonly onTake: (row: PaletteRow, stays: boolean) => void;
 }
 
 /** The number of rows rendered beyond the last one reached. */
-const AHEAD = 40;
+const OVERSCAN = 40;
 /** Computing a cost scans every Region, so only the first rows and the highlighted one show theirs. */
-const COSTS = 12;
+const COST_ROWS = 12;
 
 export function RowList({
   sections,
@@ -32,12 +32,12 @@ export function RowList({
 }: Props): ReactNode {
   const { highlightedIndex, getMenuProps, getItemProps } = combobox;
   const list = useRef<HTMLDivElement>(null);
-  const [reached, setReached] = useState({ text, count: AHEAD });
-  const count = Math.max(reached.count, highlightedIndex + AHEAD / 2);
+  const [reached, setReached] = useState({ text, count: OVERSCAN });
+  const count = Math.max(reached.count, highlightedIndex + OVERSCAN / 2);
   const isTouch = useRef(false);
   const [armed, setArmed] = useState<string | null>(null);
   if (reached.text !== text) {
-    setReached({ text, count: AHEAD });
+    setReached({ text, count: OVERSCAN });
     setArmed(null);
   }
   const shownText = useRef(text);
@@ -47,9 +47,9 @@ export function RowList({
   }, [text]);
   const onScroll = ({ currentTarget: box }: UIEvent): void => {
     if (box.scrollTop + 2 * box.clientHeight > box.scrollHeight)
-      setReached({ text, count: count + AHEAD });
+      setReached({ text, count: count + OVERSCAN });
   };
-  const press = (row: Row, stays: boolean): void => {
+  const press = (row: PaletteRow, stays: boolean): void => {
     // Touch has no hover, so the first tap on a harmful action only shows its cost.
     const asksFirst = isTouch.current && armed !== row.id && costOf(row)?.isHarmful === true;
     setArmed(asksFirst ? row.id : null);
@@ -83,13 +83,13 @@ export function RowList({
                   key={row.id}
                   {...getItemProps({ item: row, index: start + at })}
                   className="palette-row"
-                  data-kind={row.deed.type}
+                  data-kind={row.effect.type}
                   aria-disabled={row.action?.unavailable !== undefined}
                   onClick={({ shiftKey }) => press(row, shiftKey)}
                 >
                   <RowWords
                     row={row}
-                    hasCost={start + at < COSTS || start + at === highlightedIndex}
+                    hasCost={start + at < COST_ROWS || start + at === highlightedIndex}
                     isArmed={armed === row.id}
                   />
                 </div>
@@ -110,11 +110,11 @@ const nothingWords = (text: string, isLoading: boolean): string =>
     ? t('Searching…')
     : t('Nothing matches “{text}”. Try fewer or shorter words.', { text: text.slice(0, 60) });
 
-const costOf = ({ action }: Pick<Row, 'action'>): Cost | null =>
+const costOf = ({ action }: Pick<PaletteRow, 'action'>): LossCost | null =>
   action?.unavailable === undefined ? (action?.cost?.() ?? null) : null;
 
 interface RowProps {
-  readonly row: Row;
+  readonly row: PaletteRow;
   readonly hasCost: boolean;
   readonly isArmed: boolean;
 }

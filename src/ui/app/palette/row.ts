@@ -5,7 +5,7 @@ import type { Action } from '../../actions/table/action.ts';
 import type { IconName } from '../../components/icon.tsx';
 import type { Lesson } from './lesson-search.ts';
 
-export type Deed =
+export type RowEffect =
   /** Runs the line as typed, even if it only produces an error. `typed` is the input that the row was suggested for. */
   | { readonly type: 'line'; readonly line: string; readonly typed?: string }
   | { readonly type: 'action'; readonly action: Action }
@@ -17,7 +17,7 @@ export type Deed =
   /** `next` is the id of the first row that it unfolds. */
   | { readonly type: 'more'; readonly section: string; readonly next: string };
 
-export interface Row {
+export interface PaletteRow {
   /** Stable while the cluster runs, so that the highlight stays on its row. */
   readonly id: string;
   readonly icon: IconName;
@@ -27,22 +27,22 @@ export interface Row {
   readonly note?: string;
   /** The action whose entity, cost and console line the row shows. */
   readonly action?: Action;
-  readonly deed: Deed;
+  readonly effect: RowEffect;
 }
 
-export interface Section {
+export interface PaletteSection {
   readonly id: string;
   readonly title: string;
-  readonly rows: readonly Row[];
+  readonly rows: readonly PaletteRow[];
 }
 
 export const linesOfAction = ({ line, commands = [] }: Action): string[] =>
   line === undefined ? commands.map(printCommand) : [line];
 
-export const actionRow = (action: Action): Row => ({
+export const actionRow = (action: Action): PaletteRow => ({
   id: `action:${action.id}`,
   icon: action.icon,
   title: action.title ?? action.label,
   action,
-  deed: { type: 'action', action },
+  effect: { type: 'action', action },
 });

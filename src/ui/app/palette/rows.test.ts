@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import type { Action } from '../../actions/table/action.ts';
 import { TextIndex } from '../search/text-search.ts';
-import { homeOf } from './home.ts';
+import { placementOf } from './placement.ts';
 import { builtInLessons, classicCases } from './lesson-search.ts';
-import { completionRows, listingFor, type Asked, type Library } from './rows.ts';
+import { completionRows, listingFor, type PaletteQuery, type SearchLibrary } from './rows.ts';
 
 const lab = await labOf();
 await runAll(lab, ['set-timer s3 1s s1 2s s2 2s', 'wait 3s']);
@@ -23,7 +23,7 @@ const manual = new TextIndex(
     weight: 1,
   })),
 );
-const library: Library = {
+const library: SearchLibrary = {
   lessons,
   searchLessons: (query) => index.search(query),
   searchManual: (query) => manual.search(query),
@@ -40,7 +40,7 @@ const action = (title: string, more: Partial<Action> = {}): Action => ({
 });
 
 const kill = (node: string, title: string, more: Partial<Action> = {}): Action =>
-  action(title, { thing: { type: 'node', node }, commands: [{ type: 'kill', node }], ...more });
+  action(title, { entity: { type: 'node', node }, commands: [{ type: 'kill', node }], ...more });
 
 const actions = [
   kill('s2', 'Kill S2', { unavailable: 'S2 is down.' }),
@@ -52,7 +52,7 @@ const actions = [
   action('All Regions', { place: 'views', keywords: ['Weave'] }),
 ];
 
-const listing = (text: string, more: Partial<Asked> = {}) =>
+const listing = (text: string, more: Partial<PaletteQuery> = {}) =>
   listingFor({
     text,
     cursor: text.length,
@@ -65,7 +65,7 @@ const listing = (text: string, more: Partial<Asked> = {}) =>
     ...more,
   });
 
-const titles = (text: string, more?: Partial<Asked>) =>
+const titles = (text: string, more?: Partial<PaletteQuery>) =>
   listing(text, more).sections.map(({ title, rows }) => [title, ...rows.map((row) => row.title)]);
 
 test.each([
@@ -106,7 +106,7 @@ test.each([
   'partition',
 ])('`%s` is the first row and runs as typed, whether it is right or wrong', (line) => {
   const { sections, lead } = listing(line);
-  expect(sections[0]?.rows[0]).toMatchObject({ id: lead, deed: { type: 'line', line } });
+  expect(sections[0]?.rows[0]).toMatchObject({ id: lead, effect: { type: 'line', line } });
 });
 
 test('a line that an action would record is that action’s row, once', () => {
@@ -155,7 +155,7 @@ test.each([
   ['kill ', 5, 'kill s1 '],
   ['cut s s2', 5, 'cut s1 s2'],
 ])('Tab completes `%s` at %d to `%s`', (line, cursor, text) => {
-  expect(completionRows(line, cursor, world)[0]?.deed).toMatchObject({ text });
+  expect(completionRows(line, cursor, world)[0]?.effect).toMatchObject({ text });
 });
 
 test('the palette opens wherever a console or a search belongs', () => {
@@ -164,17 +164,17 @@ test('the palette opens wherever a console or a search belongs', () => {
   const alone = { hasCluster: false, isChallenge: false };
   const scene = { screen: 'scene', source: 'elect' } as const;
   expect([
-    homeOf({ screen: 'first' }, around),
-    homeOf(scene, around),
-    homeOf({ ...scene, tools: true }, challenge),
-    homeOf({ screen: 'course' }, alone),
+    placementOf({ screen: 'first' }, around),
+    placementOf(scene, around),
+    placementOf({ ...scene, tools: true }, challenge),
+    placementOf({ screen: 'course' }, alone),
   ]).toEqual(['away', 'away', 'bench', 'page']);
   expect([
-    homeOf(scene, challenge),
-    homeOf({ screen: 'bench', present: true }, around),
-    homeOf({ screen: 'task', body: '', task: 'lesson:elect' }, around),
-    homeOf({ screen: 'rule', name: 'vote' }, around),
-    homeOf({ screen: 'bench' }, alone),
+    placementOf(scene, challenge),
+    placementOf({ screen: 'bench', present: true }, around),
+    placementOf({ screen: 'task', body: '', task: 'lesson:elect' }, around),
+    placementOf({ screen: 'rule', name: 'vote' }, around),
+    placementOf({ screen: 'bench' }, alone),
   ]).toEqual([null, null, null, null, null]);
 });
 

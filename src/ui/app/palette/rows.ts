@@ -1,34 +1,34 @@
 // Computes the command palette's rows for the typed text, and the default row that Enter picks.
 
-import { narrowed } from '../../../base/full-width.ts';
+import { toHalfWidth } from '../../../base/full-width.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
 import { verbOf } from '../../../lab/console/all.ts';
 import { completions, namesOf } from '../../../lab/console/completions.ts';
 import { readLine, type LineRead } from '../../../lab/console/console.ts';
 import { verbIn, type LineVerb } from '../../../lab/console/line-verb.ts';
-import { meantBy } from '../../../lab/console/meant-line.ts';
+import { suggestionFor } from '../../../lab/console/suggested-line.ts';
 import { t } from '../../../language/translate.ts';
-import { leaderOf } from '../../../projections/topics/cluster/questions.ts';
+import { leaderOf } from '../../../projections/topics/cluster/selectors.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Action } from '../../actions/table/action.ts';
 import type { IconName } from '../../components/icon.tsx';
 import type { ManualSection } from '../help/search.ts';
-import type { Found } from '../search/text-search.ts';
+import type { SearchHit } from '../search/text-search.ts';
 import { isProse } from '../search/words.ts';
 import { actionGroups, searchActions } from './action-search.ts';
 import type { Lesson } from './lesson-search.ts';
-import { actionRow, linesOfAction, type Row, type Section } from './row.ts';
+import { actionRow, linesOfAction, type PaletteRow, type PaletteSection } from './row.ts';
 import { scheduleRow } from './typed-schedule.ts';
 import { whyForbidden } from '../../../lab/console/forbidden.ts';
 
-export interface Library {
+export interface SearchLibrary {
   readonly lessons: readonly Lesson[];
-  readonly searchLessons: (query: string) => Found<Lesson>[];
+  readonly searchLessons: (query: string) => SearchHit<Lesson>[];
   /** Null until the manual is indexed, which takes longer than indexing the lessons. */
-  readonly searchManual: ((query: string) => Found<ManualSection>[]) | null;
+  readonly searchManual: ((query: string) => SearchHit<ManualSection>[]) | null;
 }
 
-export interface Asked {
+export interface PaletteQuery {
   readonly text: string;
   readonly cursor: number;
   /** True on the course map and the landing pages, where lessons come first. */
@@ -38,13 +38,13 @@ export interface Asked {
   readonly actions: readonly Action[];
   readonly selected: readonly Action[];
   /** Null until the library has loaded. */
-  readonly library: Library | null;
+  readonly library: SearchLibrary | null;
   /** The ids of the sections that show all their rows. */
   readonly unfolded: readonly string[];
 }
 
 export interface Listing {
-  readonly sections: readonly Section[];
+  readonly sections: readonly PaletteSection[];
   /** The id of the default row, which Enter picks. */
   readonly lead: string | null;
 }
@@ -65,30 +65,30 @@ const ICONS: Readonly<Record<Lesson['kind'], IconName>> = {
   schedule: 'lock',
 };
 
-const lessonRow = (lesson: Lesson): Row => ({
+const lessonRow = (lesson: Lesson): PaletteRow => ({
   id: `${lesson.kind}:${lesson.id}`,
   icon: ICONS[lesson.kind],
   title: lesson.title,
   note: lesson.label,
-  deed: { type: 'lesson', lesson },
+  effect: { type: 'lesson', lesson },
 });
 
 /** The note defines a console verb or glossary term. For any other section, it names the page. */
-function manualRow({ page, place, title, text, context }: ManualSection): Row {
+function manualRow({ page, place, title, text, context }: ManualSection): PaletteRow {
   const verb = page === 'console.md' ? verbOf(title) : null;
   const note = verb?.what() ?? (page === 'glossary.md' && context !== '' ? text : context);
-  return { id: place, icon: 'help', title, note, deed: { type: 'manual', place } };
+  return { id: place, icon: 'help', title, note, effect: { type: 'manual', place } };
 }
 
 /** A line that is equivalent to an action is shown as that action, with its entity and cost. */
-function lineRow(line: string, read: LineRead, actions: readonly Action[]): Row {
-  const plain: Row = {
+function lineRow(line: string, read: LineRead, actions: readonly Action[]): PaletteRow {
+  const plain: PaletteRow = {
     id: 'line',
     icon: 'console',
     title: line.trim().slice(0, QUERY_MAX),
     isCode: true,
     note: read.ok ? (verbIn(line)?.verb.what() ?? '') : read.reason,
-    deed: { type: 'line', line },
+    effect: { type: 'line', line },
   };
   // Only the cluster can evaluate an expression in braces.
   if (!read.ok || line.includes('{')) return plain;
@@ -96,11 +96,11 @@ function lineRow(line: string, read: LineRead, actions: readonly Action[]): Row 
   const same = actions.find(
     (action) => action.unavailable === undefined && linesOfAction(action).join('\n') === meant,
   );
-  return same === undefined ? plain : { ...actionRow(same), id: plain.id, deed: plain.deed };
+  return same === undefined ? plain : { ...actionRow(same), id: plain.id, effect: plain.effect };
 }
 
-function meantRows({ world, text }: Asked, read: LineRead | null): Row[] {
-  const meant = world && read && meantBy(world, read);
+function correctionRows({ world, text }: PaletteQuery, read: LineRead | null): PaletteRow[] {
+  const meant = world && read && suggestionFor(world, read);
   if (!meant?.line) return [];
   const { line, reason } = meant;
   const title = line.slice(0, QUERY_MAX);
@@ -111,19 +111,19 @@ function meantRows({ world, text }: Asked, read: LineRead | null): Row[] {
       title,
       isCode: true,
       note: reason,
-      deed: { type: 'line', line, typed: text },
+      effect: { type: 'line', line, typed: text },
     },
   ];
 }
 
 /** Returns a row for each word that may come next at the cursor. */
-export function completionRows(line: string, cursor: number, world: World): Row[] {
+export function completionRows(line: string, cursor: number, world: World): PaletteRow[] {
   if (line.trim() === '') return [];
   const { from, to, options, open } = completions(line, cursor, world);
   const typed = line.slice(from, to);
   // An exact match comes first, so that a complete word is not replaced by a longer one.
-  const whole = options.filter(({ text }) => text === typed);
-  return [...whole, ...options.filter(({ text }) => text !== typed)].map(({ text, means }) => {
+  const exact = options.filter(({ text }) => text === typed);
+  return [...exact, ...options.filter(({ text }) => text !== typed)].map(({ text, means }) => {
     const start = `${line.slice(0, from)}${text}${open || /[({]$/.test(text) ? '' : ' '}`;
     const rest = start.endsWith(' ') ? line.slice(to).trimStart() : line.slice(to);
     return {
@@ -132,7 +132,7 @@ export function completionRows(line: string, cursor: number, world: World): Row[
       title: text,
       isCode: true,
       note: means,
-      deed: { type: 'complete', text: start + rest, cursor: start.length },
+      effect: { type: 'complete', text: start + rest, cursor: start.length },
     };
   });
 }
@@ -142,7 +142,7 @@ export function completionRows(line: string, cursor: number, world: World): Row[
  * too, but it has no console verb.
  */
 const looksLikeLine = (text: string): boolean =>
-  /^\s*c\d+:|\S\s.*[\d{|&=]/i.test(narrowed(text)) && (verbIn(text) !== null || !isProse(text));
+  /^\s*c\d+:|\S\s.*[\d{|&=]/i.test(toHalfWidth(text)) && (verbIn(text) !== null || !isProse(text));
 
 /** An obvious command line is listed alone, so the lessons need not load for it. */
 export const isPlainlyLine = (text: string, world: World | null): boolean =>
@@ -150,30 +150,30 @@ export const isPlainlyLine = (text: string, world: World | null): boolean =>
   scheduleRow(text, world) !== null ||
   (world !== null && looksLikeLine(text) && readLine(text, namesOf(world)).ok);
 
-interface Finds {
+interface Matches {
   /** The typed line as a row, or null without a cluster. */
-  readonly line: Row | null;
+  readonly line: PaletteRow | null;
   readonly read: LineRead | null;
   readonly actions: ReturnType<typeof searchActions>;
   /** The words that may follow the verb. */
-  readonly words: readonly Row[];
-  readonly lessons: readonly Found<Lesson>[];
-  readonly sections: readonly Found<ManualSection>[];
+  readonly words: readonly PaletteRow[];
+  readonly lessons: readonly SearchHit<Lesson>[];
+  readonly sections: readonly SearchHit<ManualSection>[];
 }
 
 /** A verb alone most likely refers to the selection, or else the leader. */
-function likeliestFirst({ actions, selected, world }: Asked): Action[] {
+function likeliestFirst({ actions, selected, world }: PaletteQuery): Action[] {
   const ids = new Set(selected.map(({ id }) => id));
   const leader = world === null ? undefined : leaderOf(world, 1)?.store;
-  const rank = ({ id, thing }: Action): number =>
-    ids.has(id) ? 0 : thing?.type === 'node' && thing.node === leader ? 1 : 2;
+  const rank = ({ id, entity }: Action): number =>
+    ids.has(id) ? 0 : entity?.type === 'node' && entity.node === leader ? 1 : 2;
   return actions.toSorted((a, b) => rank(a) - rank(b));
 }
 
-function findsFor(asked: Asked): Finds {
-  const { text, cursor, isSearch, world, library } = asked;
+function matchesFor(query: PaletteQuery): Matches {
+  const { text, cursor, isSearch, world, library } = query;
   const hasVerb = world !== null && verbIn(text.slice(0, cursor).replace(/\S*$/, '')) !== null;
-  const actions = likeliestFirst(asked);
+  const actions = likeliestFirst(query);
   const read = world && readLine(text, namesOf(world));
   const typed = read && lineRow(text, read, actions);
   const ban = world && whyForbidden(world, { line: text });
@@ -192,24 +192,24 @@ function findsFor(asked: Asked): Finds {
 }
 
 /** Whether the action is one way to finish a verb, as “Kill S3” is for `kill`. */
-function finishes({ title, action }: Row, { verb }: LineVerb): boolean {
+function finishes({ title, action }: PaletteRow, { verb }: LineVerb): boolean {
   const [line] = action === undefined ? [] : linesOfAction(action);
   return line !== undefined && [line, title].some((each) => verbIn(each)?.verb === verb);
 }
 
 /** On the course pages, a query that is a glossary term gets its definition first. */
-const asksForTerm = ({ isSearch }: Asked, { sections: [best] }: Finds): boolean =>
+const asksForTerm = ({ isSearch }: PaletteQuery, { sections: [best] }: Matches): boolean =>
   isSearch && best?.fit === 'name' && best.item.page === 'glossary.md';
 
 /** Enter must not guess, so an unfinished or invalid line shows its error instead of running something similar. */
-function leadOf(asked: Asked, finds: Finds): Row | null {
-  const { text, isSearch, library } = asked;
-  const { line, read, actions, words, lessons, sections } = finds;
+function defaultRowOf(query: PaletteQuery, matches: Matches): PaletteRow | null {
+  const { text, isSearch, library } = query;
+  const { line, read, actions, words, lessons, sections } = matches;
   const [lesson] = lessons.slice(0, 1).map(({ item }) => lessonRow(item));
   const [section] = sections.slice(0, 1).map(({ item }) => manualRow(item));
   const [action] = actions.filter(({ isNamed }) => isNamed).map((each) => actionRow(each.action));
   const titled = lessons[0]?.fit === 'text' ? undefined : lesson;
-  if (asksForTerm(asked, finds)) return section ?? null;
+  if (asksForTerm(query, matches)) return section ?? null;
   if (isSearch && !looksLikeLine(text) && (library === null || lesson !== undefined))
     return lesson ?? null;
   if (read?.ok === true && read.action.type !== 'nothing') return line;
@@ -227,48 +227,56 @@ function leadOf(asked: Asked, finds: Finds): Row | null {
   return isSearch || library.searchManual === null ? null : line;
 }
 
-function folded(section: Section, most: number, unfolded: readonly string[]): Section {
+function folded(
+  section: PaletteSection,
+  most: number,
+  unfolded: readonly string[],
+): PaletteSection {
   const { id, rows } = section;
   if (unfolded.includes(id) || rows.length <= most) return section;
-  const more: Row = {
+  const more: PaletteRow = {
     id: `more:${id}`,
     icon: 'down',
     title: t('Show {count, number} more', { count: rows.length - most }),
-    deed: { type: 'more', section: id, next: rows[most]?.id ?? '' },
+    effect: { type: 'more', section: id, next: rows[most]?.id ?? '' },
   };
   return { ...section, rows: [...rows.slice(0, most), more] };
 }
 
-const filled = (sections: readonly Section[]): Section[] =>
+const nonEmpty = (sections: readonly PaletteSection[]): PaletteSection[] =>
   sections.filter(({ rows }) => rows.length > 0);
 
-export function listingFor(asked: Asked): Listing {
-  const { text, isSearch, library, unfolded } = asked;
+export function listingFor(query: PaletteQuery): Listing {
+  const { text, isSearch, library, unfolded } = query;
   if (text.trim() === '') {
     const all = { id: 'learn', title: t('Learn'), rows: library?.lessons.map(lessonRow) ?? [] };
-    const sections = isSearch ? [all] : actionGroups(asked.actions, asked.selected);
-    return { sections: filled(sections), lead: null };
+    const sections = isSearch ? [all] : actionGroups(query.actions, query.selected);
+    return { sections: nonEmpty(sections), lead: null };
   }
-  const schedule = scheduleRow(text, asked.world);
+  const schedule = scheduleRow(text, query.world);
   if (schedule !== null)
     return { sections: [{ id: 'do', title: t('Do'), rows: [schedule] }], lead: schedule.id };
-  const finds = findsFor(asked);
-  const lead = leadOf(asked, finds);
-  const { line, read, words } = finds;
+  const matches = matchesFor(query);
+  const lead = defaultRowOf(query, matches);
+  const { line, read, words } = matches;
   const hasLine = line !== null && (line === lead || (read?.ok === true && verbIn(text) !== null));
-  const section = (id: string, title: string, rows: readonly Row[], most: number): Section =>
-    folded({ id, title, rows }, most, unfolded);
-  const deeds = finds.actions.map(({ action }) => actionRow(action));
+  const section = (
+    id: string,
+    title: string,
+    rows: readonly PaletteRow[],
+    most: number,
+  ): PaletteSection => folded({ id, title, rows }, most, unfolded);
+  const actionRows = matches.actions.map(({ action }) => actionRow(action));
   // Only the cluster can evaluate an expression in braces.
-  const meant = text.includes('{') ? [] : meantRows(asked, read);
+  const meant = text.includes('{') ? [] : correctionRows(query, read);
   const doing = section(
     'do',
     t('Do'),
-    hasLine ? [line, ...meant, ...deeds] : deeds,
+    hasLine ? [line, ...meant, ...actionRows] : actionRows,
     isSearch ? 2 : 5,
   );
-  const lessons = (areCases: boolean): Row[] =>
-    finds.lessons.flatMap(({ item }) =>
+  const lessons = (areCases: boolean): PaletteRow[] =>
+    matches.lessons.flatMap(({ item }) =>
       (item.kind === 'schedule') === areCases ? lessonRow(item) : [],
     );
   // Classic cases get their own section, or they would be collapsed behind lessons with the same term.
@@ -276,10 +284,10 @@ export function listingFor(asked: Asked): Listing {
     section('learn', t('Learn'), lessons(false), isSearch ? 6 : 2),
     section('cases', t('Classic cases'), lessons(true), isSearch ? 6 : 2),
   ];
-  const manual = finds.sections.map(({ item }) => manualRow(item));
+  const manual = matches.sections.map(({ item }) => manualRow(item));
   const lookUp = section('look-up', t('Look up'), manual, 2);
-  const reading = asksForTerm(asked, finds) ? [lookUp, ...learn] : [...learn, lookUp];
-  const sections = filled(
+  const reading = asksForTerm(query, matches) ? [lookUp, ...learn] : [...learn, lookUp];
+  const sections = nonEmpty(
     isSearch && lead !== line
       ? [...reading, doing]
       : [doing, section('next', t('Next word'), words, 6), ...learn, lookUp],

@@ -6,7 +6,7 @@ import { looksLikeSchedule } from '../../../lab/console/schedule-shape.ts';
 import { t } from '../../../language/translate.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { LINE_BREAK } from './early-line.ts';
-import type { Row } from './row.ts';
+import type { PaletteRow } from './row.ts';
 
 /** Flattens pasted text to one line. A schedule keeps its line breaks as markers, and a command is simply joined. */
 export const pastedLine = (pasted: string): string =>
@@ -22,7 +22,7 @@ export const earlyLine = (text: string): string =>
   text.includes(LINE_BREAK) ? pastedLine(text.replaceAll(LINE_BREAK, '\n')) : text;
 
 /** Returns null unless the text is a schedule. A valid console line is never treated as one. */
-export function scheduleRow(line: string, world: World | null): Row | null {
+export function scheduleRow(line: string, world: World | null): PaletteRow | null {
   const text = line.replaceAll(LINE_BREAK, '\n');
   if (!looksLikeSchedule(text)) return null;
   if (world !== null && text === line && readLine(line, namesOf(world)).ok) return null;
@@ -31,6 +31,6 @@ export function scheduleRow(line: string, world: World | null): Row | null {
     icon: 'lock',
     title: t('Open this schedule'),
     note: t('Run it in this order, and in every other one.'),
-    deed: { type: 'schedule', text },
+    effect: { type: 'schedule', text },
   };
 }

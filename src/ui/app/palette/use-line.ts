@@ -3,35 +3,44 @@
 import { useLayoutEffect, useRef, useState, type RefObject } from 'react';
 import { verbIn } from '../../../lab/console/line-verb.ts';
 import type { RunAnswer } from '../../../lab/verbs/answers.ts';
-import { addLine, linesOf, stepThrough, type Recall } from '../../actions/recall.ts';
+import {
+  addLine,
+  lineHistoryOf,
+  stepThrough,
+  type PromptInput,
+} from '../../actions/line-history.ts';
 import { runTyped } from '../../actions/run-typed.ts';
-import { leaveForSchedule } from '../../actions/schedule-ways.ts';
+import { leaveForSchedule } from '../../actions/open-schedule.ts';
 import type { Action } from '../../actions/table/action.ts';
 import { courseAction, pageActions } from '../../actions/table/page-actions.ts';
-import { openItem } from '../../screens/course/open-item.ts';
+import { openCourseItem } from '../../screens/course/open-item.ts';
 import { navigate, openHelp } from '../../navigation/navigate.ts';
-import { closePalette, usePalette, type Opening } from '../../state/selection/palette-store.ts';
+import {
+  closePalette,
+  usePalette,
+  type PaletteOptions,
+} from '../../state/selection/palette-store.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { useReader } from '../help/reader-store.ts';
 import { takeEarlyLine, type Entered } from './early-line.ts';
 import type { Lesson } from './lesson-search.ts';
-import type { Deed } from './row.ts';
-import { settledListing, type Place, type Typed } from './use-listing.ts';
+import type { RowEffect } from './row.ts';
+import { settledListing, type PaletteContext, type TypedInput } from './use-listing.ts';
 import { earlyLine } from './typed-schedule.ts';
 
-export interface LineState extends Typed, Recall {
+export interface LineState extends TypedInput, PromptInput {
   /** The character range of the last error. */
   readonly wrong: { readonly from: number; readonly to: number } | null;
 }
 
-export interface Line {
+export interface PaletteLine {
   readonly state: LineState;
   readonly input: RefObject<HTMLInputElement | null>;
   readonly write: (text: string, cursor?: number) => void;
   readonly moveCursor: (cursor: number) => void;
   readonly recall: (by: 1 | -1) => void;
-  readonly take: (deed: Deed, stays: boolean) => Promise<void>;
+  readonly take: (effect: RowEffect, stays: boolean) => Promise<void>;
   /** Runs the default row for this text, as soon as that row is known. */
   readonly enter: (text: string, stays: boolean) => Promise<void>;
 }
@@ -56,12 +65,12 @@ export function needsReading(answer: RunAnswer): boolean {
 const clusterOf = ({ session }: Live): string => session.state().cluster?.id ?? '';
 
 function openLesson(live: Live, { id, kind, place, example }: Lesson): void {
-  if (place !== null) openItem(place, live);
+  if (place !== null) openCourseItem(place, live);
   else if (example !== undefined) void leaveForSchedule(example);
   else navigate(kind === 'rule' ? { screen: 'rule', name: id } : { screen: 'scene', source: id });
 }
 
-function takeAction({ live, isSearch }: Place, action: Action, stays: boolean): void {
+function takeAction({ live, isSearch }: PaletteContext, action: Action, stays: boolean): void {
   // The row already says why the action is unavailable.
   if (action.unavailable !== undefined) return;
   const run = (): void => action.run(live);
@@ -71,7 +80,7 @@ function takeAction({ live, isSearch }: Place, action: Action, stays: boolean): 
   run();
 }
 
-export function useLine(place: Place): Line {
+export function useLine(place: PaletteContext): PaletteLine {
   const input = useRef<HTMLInputElement>(null);
   const [state, setState] = useState(written(''));
   // oxlint-disable-next-line react/refs -- Only the line's verbs read the field, and none of them runs while rendering.
@@ -95,12 +104,12 @@ export function useLine(place: Place): Line {
   return { ...line, state, input };
 }
 
-type Verbs = Omit<Line, 'state' | 'input'>;
+type LineMethods = Omit<PaletteLine, 'state' | 'input'>;
 
 /** Runs whatever was chosen or entered before the palette had loaded. */
 async function catchUp(
-  line: Verbs,
-  { chosen }: Opening,
+  line: LineMethods,
+  { chosen }: PaletteOptions,
   entered: readonly Entered[],
 ): Promise<void> {
   if (chosen !== undefined && 'line' in chosen) await line.take({ type: 'line', ...chosen }, false);
@@ -116,9 +125,9 @@ async function catchUp(
 
 type SetState = (change: (state: LineState) => LineState) => void;
 
-function lineOf(place: Place, input: Line['input'], set: SetState): Verbs {
+function lineOf(place: PaletteContext, input: PaletteLine['input'], set: SetState): LineMethods {
   const { live, isSearch } = place;
-  const write: Line['write'] = (text, cursor) => set(() => written(text, cursor));
+  const write: PaletteLine['write'] = (text, cursor) => set(() => written(text, cursor));
   const run = async (text: string, stays: boolean, typed = text): Promise<void> => {
     addLine(clusterOf(live), text.trim());
     // The user may type the next line while this one is still running.
@@ -133,27 +142,27 @@ function lineOf(place: Place, input: Line['input'], set: SetState): Verbs {
     const { from, to } = answer;
     set(() => ({ ...written(text), wrong: from === null ? null : { from, to: to ?? from } }));
   };
-  const take: Line['take'] = async (deed, stays) => {
-    switch (deed.type) {
+  const take: PaletteLine['take'] = async (effect, stays) => {
+    switch (effect.type) {
       case 'line':
-        if (!isSearch) return run(deed.line, stays, deed.typed);
-        return usePalette.setState({ opened: { text: '', chosen: { line: deed.line } } });
+        if (!isSearch) return run(effect.line, stays, effect.typed);
+        return usePalette.setState({ opened: { text: '', chosen: { line: effect.line } } });
       case 'action':
-        return takeAction(place, deed.action, stays);
+        return takeAction(place, effect.action, stays);
       case 'complete':
-        return write(deed.text, deed.cursor);
+        return write(effect.text, effect.cursor);
       case 'more':
-        return set((now) => ({ ...now, unfolded: [...now.unfolded, deed.section] }));
+        return set((now) => ({ ...now, unfolded: [...now.unfolded, effect.section] }));
       case 'lesson':
         closePalette();
-        return openLesson(live, deed.lesson);
+        return openLesson(live, effect.lesson);
       case 'schedule':
         closePalette();
-        return void (await leaveForSchedule(deed));
+        return void (await leaveForSchedule(effect));
       case 'manual':
         useReader.setState({ query: input.current?.value ?? '' });
         if (!stays) closePalette();
-        return openHelp(deed.place);
+        return openHelp(effect.place);
     }
   };
   return {
@@ -167,12 +176,12 @@ function lineOf(place: Place, input: Line['input'], set: SetState): Verbs {
       if (input.current === null) return;
       if (row === undefined) set((now) => (now.text === '' ? written(text) : now));
       // Nobody has seen which action a bare verb such as `kill` would take, so it gets its error.
-      else if (row.deed.type === 'action' && verbIn(text)?.words.length === 0)
+      else if (row.effect.type === 'action' && verbIn(text)?.words.length === 0)
         await take({ type: 'line', line: text }, stays);
-      else await take(row.deed, stays);
+      else await take(row.effect, stays);
     },
     recall(by) {
-      const lines = linesOf(clusterOf(live));
+      const lines = lineHistoryOf(clusterOf(live));
       set((now) => {
         const next = stepThrough(lines, now, by);
         return next === null ? now : { ...written(next.text), ...next };

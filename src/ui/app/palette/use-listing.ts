@@ -2,34 +2,44 @@
 
 import { useEffect, useMemo, useState } from 'react';
 import { useCommandLog } from '../../actions/command-log.ts';
-import { actionsOn, allActions, watchActions } from '../../actions/table/table.ts';
-import { fetchLater } from '../../components/later.ts';
-import { thingOf } from '../../state/selection/things.ts';
+import { actionsOn, allActions, watchActions } from '../../actions/table/action-table.ts';
+import { lazyModule } from '../../components/lazy-component.ts';
+import { entityOf } from '../../state/selection/entities.ts';
 import { reportFailure, useViewer } from '../../state/selection/viewer-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
-import { isPlainlyLine, listingFor, type Asked, type Library, type Listing } from './rows.ts';
+import {
+  isPlainlyLine,
+  listingFor,
+  type PaletteQuery,
+  type SearchLibrary,
+  type Listing,
+} from './rows.ts';
 import { throttled } from '../../clock/timers.ts';
 
-export interface Place {
+export interface PaletteContext {
   readonly live: Live;
   readonly isSearch: boolean;
   readonly hasCluster: boolean;
 }
 
-export type Typed = Pick<Asked, 'text' | 'cursor' | 'unfolded'>;
+export type TypedInput = Pick<PaletteQuery, 'text' | 'cursor' | 'unfolded'>;
 
 /** While time runs, rows would be unreadable if they changed more often than this. */
 const REFRESH_MS = 500;
 
-const importLibrary = fetchLater(() => import('./library.ts'));
+const importLibrary = lazyModule(() => import('./library.ts'));
 
-const loadLibrary = async (onLessons?: (library: Library) => void): Promise<Library> =>
+const loadLibrary = async (onLessons?: (library: SearchLibrary) => void): Promise<SearchLibrary> =>
   (await importLibrary()).openLibrary(onLessons);
 
-function listingNow(place: Place, typed: Typed, library: Library | null): Listing {
+function listingNow(
+  place: PaletteContext,
+  typed: TypedInput,
+  library: SearchLibrary | null,
+): Listing {
   const { live, isSearch, hasCluster } = place;
   const isEmpty = typed.text.trim() === '';
-  const thing = thingOf(useViewer.getState().selection);
+  const entity = entityOf(useViewer.getState().selection);
   const hasActions = hasCluster && !(isSearch && isEmpty);
   return listingFor({
     ...typed,
@@ -37,39 +47,42 @@ function listingNow(place: Place, typed: Typed, library: Library | null): Listin
     library,
     world: hasCluster ? live.source.world : null,
     actions: hasActions ? allActions(live, typed.text) : [],
-    selected: hasActions && thing !== null ? actionsOn(live, thing) : [],
+    selected: hasActions && entity !== null ? actionsOn(live, entity) : [],
   });
 }
 
 /** The rows for a line entered before the lessons had loaded. Waits for them only if they could change the default row. */
-export async function settledListing(place: Place, text: string): Promise<Listing> {
+export async function settledListing(place: PaletteContext, text: string): Promise<Listing> {
   const typed = { text, cursor: text.length, unfolded: [] };
   const quick = listingNow(place, typed, null);
   return quick.lead === null ? listingNow(place, typed, await loadLibrary()) : quick;
 }
 
 /** `isLoading` means that rows may still be added. */
-export function useListing(place: Place, typed: Typed): Listing & { readonly isLoading: boolean } {
+export function useListing(
+  place: PaletteContext,
+  typed: TypedInput,
+): Listing & { readonly isLoading: boolean } {
   const { live, isSearch, hasCluster } = place;
-  const [library, setLibrary] = useState<Library | null>(null);
+  const [library, setLibrary] = useState<SearchLibrary | null>(null);
   const [moment, setMoment] = useState(0);
   const { text } = typed;
   const world = hasCluster ? live.source.world : null;
   const isWanted = text.trim() === '' ? isSearch : !isPlainlyLine(text, world);
   useEffect(() => {
-    const onLessons = (first: Library): void => setLibrary((now) => now ?? first);
+    const onLessons = (first: SearchLibrary): void => setLibrary((now) => now ?? first);
     if (isWanted) loadLibrary(onLessons).then(setLibrary, reportFailure);
   }, [isWanted]);
   useEffect(() => {
     const refresh = (): void => {
-      later.cancel();
+      throttle.cancel();
       setMoment((count) => count + 1);
     };
-    const later = throttled(refresh);
-    const soon = (): void => later.request(REFRESH_MS);
-    const stops = [watchActions(live, soon), useCommandLog.subscribe(refresh)];
+    const throttle = throttled(refresh);
+    const scheduleRefresh = (): void => throttle.request(REFRESH_MS);
+    const stops = [watchActions(live, scheduleRefresh), useCommandLog.subscribe(refresh)];
     return () => {
-      later.cancel();
+      throttle.cancel();
       for (const stop of stops) stop();
     };
   }, [live]);

@@ -2,13 +2,13 @@
 
 import MiniSearch, { type Query, type SearchResult } from 'minisearch';
 import {
-  answers,
+  matchesWord,
   formsIn,
   formsOf,
   isPrefix,
   isUnspaced,
   possibleWords,
-  soughtWords,
+  queryWords,
   stemOf,
   WORD,
   wordsOf,
@@ -31,12 +31,12 @@ const FITS = ['name', 'title', 'keywords', 'text'] as const;
 
 export type Fit = (typeof FITS)[number];
 
-export interface Found<Item> {
+export interface SearchHit<Item> {
   readonly item: Item;
   readonly fit: Fit;
 }
 
-type Ranked<Item> = Found<Item> & { readonly id: number; readonly score: number };
+type Ranked<Item> = SearchHit<Item> & { readonly id: number; readonly score: number };
 
 const FIELDS = ['title', 'keywords', 'text', 'context'] as const;
 const BOOST = { title: 4, keywords: 3, context: 0.5 };
@@ -80,8 +80,8 @@ export class TextIndex<Item extends Searchable> {
    * Returns the items that contain every word of the query, best first. If there are none, each long word may have a
    * typo, and a Chinese query may match only some of its words.
    */
-  search(query: string): Found<Item>[] {
-    const words = soughtWords(query).slice(0, WORDS_MAX);
+  search(query: string): SearchHit<Item>[] {
+    const words = queryWords(query).slice(0, WORDS_MAX);
     if (words.length === 0) return [];
     this.#add(Infinity);
     const exact = this.#results(words, 'AND', false);
@@ -146,18 +146,18 @@ function ownWords({ context }: Searchable, words: readonly string[]): readonly s
 
 /** Returns 0 if the query is the title, the keyword's position if it is a keyword, and otherwise -1. */
 function nameIndex(item: Searchable, words: readonly string[]): number {
-  const asked = [phraseOf(words), phraseOf(ownWords(item, words))];
-  const isAsked = (name: string): boolean => asked.includes(phraseOf(soughtWords(name)));
+  const phrases = [phraseOf(words), phraseOf(ownWords(item, words))];
+  const matchesQuery = (name: string): boolean => phrases.includes(phraseOf(queryWords(name)));
   const places = item.keywords
     .split('\n')
-    .map((line) => [item.title, ...line.split(/[,，、]/)].findIndex(isAsked));
+    .map((line) => [item.title, ...line.split(/[,，、]/)].findIndex(matchesQuery));
   return places.find((place) => place >= 0) ?? -1;
 }
 
 function fitOf(item: Searchable, words: readonly string[]): Fit {
   const has = (text: string): boolean => {
     const forms = formsIn(text);
-    return ownWords(item, words).every((word) => answers(forms, word));
+    return ownWords(item, words).every((word) => matchesWord(forms, word));
   };
   if (has(item.title)) return 'title';
   return has([item.title, item.keywords].join()) ? 'keywords' : 'text';

@@ -2,7 +2,7 @@
 // Untranslated file: these are the endings and stop words of English, in which the lessons and the manual are written,
 // and the stop words of Chinese.
 
-import { narrowed } from '../../../base/full-width.ts';
+import { toHalfWidth } from '../../../base/full-width.ts';
 
 /** The scripts that have no spaces between words. */
 const UNSPACED = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]`;
@@ -19,33 +19,31 @@ const STARTS_UNSPACED = new RegExp(`^${UNSPACED}`, 'u');
 export const isUnspaced = (word: string): boolean => STARTS_UNSPACED.test(word);
 
 /** All pairs of adjacent characters. Most Chinese words are two characters long. */
-function pairsOf(stretch: string): string[] {
-  const chars = Array.from(stretch);
+function pairsOf(run: string): string[] {
+  const chars = Array.from(run);
   return chars.slice(1).map((char, i) => `${chars[i]}${char}`);
 }
 
 /** The fewest pairs that cover the run, so that two query words need not be adjacent in the text. */
-function coveringPairs(stretch: string): string[] {
-  const pairs = pairsOf(stretch);
-  return pairs.length === 0
-    ? [stretch]
-    : pairs.filter((_, i) => i % 2 === 0 || i === pairs.length - 1);
+function coveringPairs(run: string): string[] {
+  const pairs = pairsOf(run);
+  return pairs.length === 0 ? [run] : pairs.filter((_, i) => i % 2 === 0 || i === pairs.length - 1);
 }
 
 const NUMBERS = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
 /** People type whole questions, and these words say nothing about the subject. */
-const SMALL_WORDS: ReadonlySet<string> = new Set(
+const STOP_WORDS: ReadonlySet<string> = new Set(
   `a about an and are at be by can do does find for how i if in is it lesson lessons many me much my of
   on or that the to what when where which who why with`.split(/\s+/),
 );
 
-const SMALL_CHINESE_WORDS =
+const CHINESE_STOP_WORDS =
   /为什么|什么|怎么样|怎么办|怎么|怎样|如何|哪些|哪个|关于|一个|[的了吗呢是和与会我]/g;
 
 /** Normalizes a word to lowercase and half width, without accents or apostrophes. */
-const plainWord = (word: string): string =>
-  narrowed(word)
+const normalized = (word: string): string =>
+  toHalfWidth(word)
     .toLowerCase()
     .normalize('NFD')
     .replace(/['’]s$|['’\p{M}]/gu, '');
@@ -53,7 +51,7 @@ const plainWord = (word: string): string =>
 /** Where there are no spaces, each character counts as a word. */
 export const wordsOf = (text: string): string[] =>
   (text.match(WORD) ?? []).flatMap((word) =>
-    isUnspaced(word) ? Array.from(word) : plainWord(word),
+    isUnspaced(word) ? Array.from(word) : normalized(word),
   );
 
 /** Strips a plural or tense ending. The stem need not be a real word, because it is used as a prefix. */
@@ -67,53 +65,55 @@ export function stemOf(word: string): string {
   return stem.length < 3 ? word : stem.replace(/([bgmnpt])\1$/, '$1');
 }
 
-const KNOWN_MAX = 50_000;
+const CACHE_MAX = 50_000;
 
 /** Most words recur, so their forms are cached. The cache is cleared when it is full. */
-const known = new Map<string, string[]>();
+const formsCache = new Map<string, string[]>();
 
 /** The forms under which a word is indexed. `NotLeader` is also found by its parts. */
 export function formsOf(word: string): string[] {
   if (isUnspaced(word)) return [...pairsOf(word), ...Array.from(word)];
-  const kept = known.get(word);
-  if (kept !== undefined) return kept;
-  if (known.size === KNOWN_MAX) known.clear();
+  const cached = formsCache.get(word);
+  if (cached !== undefined) return cached;
+  if (formsCache.size === CACHE_MAX) formsCache.clear();
   const parts = /\p{Ll}\p{Lu}\p{Ll}/u.test(word) ? word.split(/(?<=\p{Ll})(?=\p{Lu})/u) : [];
-  const plain = [word, ...parts].map(plainWord);
+  const plain = [word, ...parts].map(normalized);
   const forms = [...new Set([...plain, ...plain.map(stemOf)])];
-  known.set(word, forms);
+  formsCache.set(word, forms);
   return forms;
 }
 
 export const formsIn = (text: string): string[] => (text.match(WORD) ?? []).flatMap(formsOf);
 
 /** Stop words count only if the query has no other words. */
-function tellingWords(query: string, divide: (stretch: string) => string[]): string[] {
+function significantWords(query: string, divide: (run: string) => string[]): string[] {
   const wordsIn = (text: string): string[] =>
-    (text.match(WORD) ?? []).flatMap((word) => (isUnspaced(word) ? divide(word) : plainWord(word)));
-  const telling = wordsIn(query.replace(SMALL_CHINESE_WORDS, ' ')).filter(
-    (word) => !SMALL_WORDS.has(word),
+    (text.match(WORD) ?? []).flatMap((word) =>
+      isUnspaced(word) ? divide(word) : normalized(word),
+    );
+  const significant = wordsIn(query.replace(CHINESE_STOP_WORDS, ' ')).filter(
+    (word) => !STOP_WORDS.has(word),
   );
-  return [...new Set(telling.length > 0 ? telling : wordsIn(query))];
+  return [...new Set(significant.length > 0 ? significant : wordsIn(query))];
 }
 
 /** The words of a query that a result must have. */
-export const soughtWords = (query: string): string[] => tellingWords(query, coveringPairs);
+export const queryWords = (query: string): string[] => significantWords(query, coveringPairs);
 
 /** All candidate words of the query. In unspaced scripts, that is every pair of characters. */
-export const possibleWords = (query: string): string[] => tellingWords(query, pairsOf);
+export const possibleWords = (query: string): string[] => significantWords(query, pairsOf);
 
 /** Whether a text is prose. A mistyped command has no Chinese, and does not begin with a word such as “why”. */
 export function isProse(text: string): boolean {
   const words = wordsOf(text);
-  return SMALL_WORDS.has(words[0] ?? '') || words.some(isUnspaced);
+  return STOP_WORDS.has(words[0] ?? '') || words.some(isUnspaced);
 }
 
 /** A number or a single letter must match exactly, or `s1` would find S10 and `a` would find everything. */
 export const isPrefix = (word: string): boolean => word.length > 1 && !/\d$/.test(word);
 
 /** Whether any of these word forms matches a query word. */
-export function answers(forms: readonly string[], sought: string): boolean {
+export function matchesWord(forms: readonly string[], sought: string): boolean {
   const stem = stemOf(sought);
   return forms.some((form) => (isPrefix(sought) ? form.startsWith(stem) : form === stem));
 }
@@ -131,7 +131,7 @@ export function matchesIn(
 ): { word: string; at: number; end: number }[] {
   return [...text.matchAll(WORD)].flatMap(({ 0: found, index }) => {
     if (!isUnspaced(found)) {
-      const word = sought.find((each) => answers(formsOf(found), each));
+      const word = sought.find((each) => matchesWord(formsOf(found), each));
       return word === undefined ? [] : [{ word, at: index, end: index + found.length }];
     }
     let end = index;

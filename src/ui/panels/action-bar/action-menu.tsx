@@ -12,14 +12,14 @@ import {
   type ReactNode,
 } from 'react';
 import type { Action, MenuName } from '../../actions/table/action.ts';
-import { menuActions } from '../../actions/table/table.ts';
+import { menuActions } from '../../actions/table/action-table.ts';
 import { Icon } from '../../components/icon.tsx';
 import { Menu, MenuItem, MenuLine } from '../../components/menu.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { withCommandKey } from '../../navigation/keys.ts';
 import { ActionNote } from './action-note.tsx';
 import { useActions } from './use-actions.ts';
-import { useAsking, type Asking } from './use-asking.ts';
+import { useActionHover, type ActionHover } from './use-action-hover.ts';
 import { t } from '../../../language/translate.ts';
 import { menuLevel, type MenuEntry } from '../../actions/table/menu-level.ts';
 
@@ -41,32 +41,32 @@ export const ActionItems = ({ menu }: { readonly menu: MenuName }) => (
 
 /** Renders only the entries, for any `Menu`. A submenu replaces them, so it needs neither hovering nor space beside them. */
 export function ActionList({ actions }: { readonly actions: readonly Action[] }) {
-  const asking = useAsking(actions);
+  const asking = useActionHover(actions);
   const list = useRef<HTMLDivElement>(null);
-  const [turn, setTurn] = useState<{ path: readonly string[]; left?: string } | null>(null);
-  const path = turn?.path ?? [];
+  const [level, setLevel] = useState<{ path: readonly string[]; left?: string } | null>(null);
+  const path = level?.path ?? [];
   const title = path.at(-1);
   const groups = menuLevel(actions, path);
   useLayoutEffect(() => {
-    if (turn === null) return;
+    if (level === null) return;
     const items = [...(list.current?.querySelectorAll<HTMLElement>('.menu-item') ?? [])];
-    (items.find(({ dataset }) => dataset.submenu === turn.left) ?? items[0])?.focus();
-  }, [turn]);
+    (items.find(({ dataset }) => dataset.submenu === level.left) ?? items[0])?.focus();
+  }, [level]);
   const goBack = (event: Event | KeyboardEvent): void => {
     if (title === undefined) return;
     event.preventDefault();
-    setTurn({ path: path.slice(0, -1), left: title });
+    setLevel({ path: path.slice(0, -1), left: title });
   };
   const entryOf = ({ action, submenu }: MenuEntry): ReactNode => {
     if (submenu === undefined) return <Entry key={action.id} action={action} asking={asking} />;
     const open = (event: Event | KeyboardEvent): void => {
       event.preventDefault();
-      setTurn({ path: [...path, submenu] });
+      setLevel({ path: [...path, submenu] });
     };
     return (
       <MenuItem
         key={submenu}
-        icon={isRest({ action, submenu }) ? 'more' : (action.underIcon ?? action.icon)}
+        icon={isMoreMenu({ action, submenu }) ? 'more' : (action.underIcon ?? action.icon)}
         aria-haspopup="menu"
         data-submenu={submenu}
         onSelect={open}
@@ -85,7 +85,7 @@ export function ActionList({ actions }: { readonly actions: readonly Action[] })
       onKeyDown={(event) => event.key === 'ArrowLeft' && goBack(event)}
       // The second click of a double click would land on an entry of the submenu.
       onClickCapture={(event) =>
-        turn !== null && event.detail > 1 && !asking.isAsked && event.stopPropagation()
+        level !== null && event.detail > 1 && !asking.isAsked && event.stopPropagation()
       }
     >
       {title !== undefined && (
@@ -101,7 +101,7 @@ export function ActionList({ actions }: { readonly actions: readonly Action[] })
       {groups.map((group, i) => {
         const { id, heading, place } = group[0]?.action ?? {};
         const isTitled =
-          place !== 'page' && !group.some(isRest) && (title === undefined || groups.length > 1);
+          place !== 'page' && !group.some(isMoreMenu) && (title === undefined || groups.length > 1);
         const label = isTitled ? heading : undefined;
         // A heading is enough of a separator, except between two lists of check marks.
         const hasLine =
@@ -124,16 +124,16 @@ export function ActionList({ actions }: { readonly actions: readonly Action[] })
 }
 
 /** More holds several groups, so neither the heading nor the icon of its first action fits it. */
-const isRest = ({ submenu }: MenuEntry): boolean => submenu === t('More');
+const isMoreMenu = ({ submenu }: MenuEntry): boolean => submenu === t('More');
 
-function Entry({ action, asking }: { readonly action: Action; readonly asking: Asking }) {
+function Entry({ action, asking }: { readonly action: Action; readonly asking: ActionHover }) {
   const { phone } = useScreenKind();
   const noteId = useId();
   const item = useRef<HTMLDivElement>(null);
   const anchor = useRef({ getBoundingClientRect: () => rowAcrossMenu(item.current) });
   const { label, icon, shortcut, unavailable, staysOpen, place } = action;
   const isOn = place === 'page' ? undefined : action.isOn;
-  const isPointed = asking.pointed === action;
+  const isHovered = asking.pointed === action;
   const role = place === 'views' ? 'menuitemradio' : 'menuitemcheckbox';
   return (
     <Popper.Root>
@@ -144,7 +144,7 @@ function Entry({ action, asking }: { readonly action: Action; readonly asking: A
         aria-checked={isOn}
         // An unavailable entry stays focusable, so that it can show the reason.
         aria-disabled={unavailable !== undefined || undefined}
-        aria-describedby={isPointed ? noteId : undefined}
+        aria-describedby={isHovered ? noteId : undefined}
         {...asking.pointing(action)}
         onSelect={(event) => {
           if (!asking.press(action) || staysOpen === true) event.preventDefault();
@@ -152,12 +152,12 @@ function Entry({ action, asking }: { readonly action: Action; readonly asking: A
       >
         <Icon name={isOn === undefined ? icon : 'check'} />
         <span>
-          {isPointed && asking.isAsked ? t('Tap again: {action}', { action: label }) : label}
+          {isHovered && asking.isAsked ? t('Tap again: {action}', { action: label }) : label}
         </span>
         {shortcut !== undefined && <KeyCap shortcut={shortcut} />}
       </DropdownMenu.Item>
-      {isPointed && <Popper.Anchor virtualRef={anchor} />}
-      {isPointed && (
+      {isHovered && <Popper.Anchor virtualRef={anchor} />}
+      {isHovered && (
         <Portal.Root asChild>
           <Popper.Content
             id={noteId}

@@ -1,13 +1,13 @@
 // Adds what every workbench view shares: its gestures, and the outline around an action's target.
 
 import { useEffect, useMemo, useState, type ReactNode } from 'react';
-import { versionsOfKey } from '../../../projections/topics/transactions/key-home.ts';
+import { versionsOfKey } from '../../../projections/topics/transactions/key-lookup.ts';
 import { clientToAsk } from '../../actions/key-requests.ts';
-import { openForm } from '../../actions/touch.ts';
-import { keyThing, thingOf } from '../../state/selection/things.ts';
-import { select, useViewer, type Target } from '../../state/selection/viewer-store.ts';
+import { openForm } from '../../actions/apply-tool.ts';
+import { keyEntity, entityOf } from '../../state/selection/entities.ts';
+import { select, useViewer, type Entity } from '../../state/selection/viewer-store.ts';
 import { useModel, useLive } from '../../state/cluster/live.ts';
-import { AimMark } from './aim-mark.tsx';
+import { TargetOutline } from './target-outline.tsx';
 import { usePictureGestures } from './use-picture-gestures.ts';
 
 /** Positions are measured relative to this component's parent element. */
@@ -16,26 +16,26 @@ export function OnPicture(): ReactNode {
   const selection = useViewer((viewer) => viewer.selection);
   usePictureGestures();
   useDraftOpensForm();
-  useSampleStaysSelected(useMemo(() => thingOf(selection), [selection]));
+  useSampleStaysSelected(useMemo(() => entityOf(selection), [selection]));
   return frame === null ? (
     <span hidden ref={(marker) => void (marker && setFrame(marker.parentElement))} />
   ) : (
-    <AimMark frame={frame} />
+    <TargetOutline frame={frame} />
   );
 }
 
 /** A sample key stays selected when it changes between raw and transactional, in either direction of time. */
-function useSampleStaysSelected(thing: Target | null): void {
+function useSampleStaysSelected(entity: Entity | null): void {
   const moved = useModel(
     (world) => {
-      if (thing?.type !== 'key') return null;
-      const { key, space } = thing;
+      if (entity?.type !== 'key') return null;
+      const { key, space } = entity;
       const { raw, converted } = world.samples;
-      if (converted.includes(key)) return space === 'raw' ? keyThing(key) : null;
+      if (converted.includes(key)) return space === 'raw' ? keyEntity(key) : null;
       const isOnlyRaw = raw.includes(key) && versionsOfKey(world, key) === null;
-      return isOnlyRaw && space !== 'raw' ? keyThing(key, 'raw') : null;
+      return isOnlyRaw && space !== 'raw' ? keyEntity(key, 'raw') : null;
     },
-    [thing],
+    [entity],
   );
   useEffect(() => {
     if (moved !== null && useViewer.getState().selection !== null) select(moved);

@@ -1,19 +1,19 @@
 // Opens an entity's context menu on a right-click, a long press or the menu key.
 
 import { elementOf } from '../../actions/find-element.ts';
-import { targetOf } from '../../actions/thing-element.ts';
-import { setViewer, type Opened } from '../../state/selection/viewer-store.ts';
+import { targetOf } from '../../actions/entity-element.ts';
+import { setViewer, type OpenPopup } from '../../state/selection/viewer-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
 
 const LONG_MS = 450;
 /** Moving a finger farther than this many pixels cancels the long press. */
-const STILL_PX = 10;
+const MOVE_TOLERANCE = 10;
 
 /** The element that had focus when the menu opened, which gets it back afterward. */
 let returnTo: HTMLElement | SVGElement | null = null;
 
-export function giveFocusBack(): void {
+export function restoreFocus(): void {
   if (returnTo?.isConnected) returnTo.focus();
   returnTo = null;
 }
@@ -21,7 +21,7 @@ export function giveFocusBack(): void {
 /** Opens a menu, or the settings of a link, beside an element or at a point. */
 export function openAt(
   live: Live,
-  opened: Pick<Opened, 'what' | 'target'>,
+  opened: Pick<OpenPopup, 'what' | 'target'>,
   at: Element | { readonly x: number; readonly y: number },
 ): void {
   if (opened.target.type === 'message') live.session.stop();
@@ -35,7 +35,10 @@ export function openAt(
 }
 
 /** The position to open at. Without an explicit point, it is at the entity, or else in the middle of the window. */
-export function pointOf({ at, target }: Opened): { readonly left: number; readonly top: number } {
+export function pointOf({ at, target }: OpenPopup): {
+  readonly left: number;
+  readonly top: number;
+} {
   if (at !== undefined) return { left: at.x, top: at.y };
   const box = elementOf(target, document.body)?.getBoundingClientRect();
   if (box === undefined) return { left: innerWidth / 2, top: innerHeight / 4 };
@@ -77,7 +80,7 @@ function listenToLongPresses(live: Live, signal: AbortSignal): void {
     });
   };
   const onMove = (event: PointerEvent) => {
-    if (Math.hypot(event.clientX - from.x, event.clientY - from.y) > STILL_PX) cancel();
+    if (Math.hypot(event.clientX - from.x, event.clientY - from.y) > MOVE_TOLERANCE) cancel();
   };
   // Lifting the finger that opened the menu must not count as a click.
   const onClick = (event: MouseEvent) => {

@@ -2,14 +2,14 @@
 
 import { DropdownMenu } from 'radix-ui';
 import { t } from '../../../language/translate.ts';
-import { actionsOn } from '../../actions/table/table.ts';
-import { thingName } from '../../actions/table/thing-name.ts';
+import { actionsOn } from '../../actions/table/action-table.ts';
+import { entityName } from '../../actions/table/entity-name.ts';
 import { Menu } from '../../components/menu.tsx';
-import { setViewer, useViewer, type Opened } from '../../state/selection/viewer-store.ts';
+import { setViewer, useViewer, type OpenPopup } from '../../state/selection/viewer-store.ts';
 import { useModel } from '../../state/cluster/live.ts';
 import { ActionList } from './action-menu.tsx';
 import { useActions } from './use-actions.ts';
-import { giveFocusBack, pointOf } from './open-menu.ts';
+import { restoreFocus, pointOf } from './open-menu.ts';
 import { inOneMenu } from '../../actions/table/menu-level.ts';
 
 export function TargetMenu() {
@@ -17,9 +17,9 @@ export function TargetMenu() {
   return opened?.what === 'menu' ? <OpenMenu opened={opened} /> : null;
 }
 
-function OpenMenu({ opened }: { readonly opened: Opened }) {
+function OpenMenu({ opened }: { readonly opened: OpenPopup }) {
   const { target } = opened;
-  const name = useModel((world) => thingName(world, target), [target]);
+  const name = useModel((world) => entityName(world, target), [target]);
   const actions = useActions((live) => actionsOn(live, target));
   const title = t('Actions for {name}', { name });
   return (
@@ -35,7 +35,7 @@ function OpenMenu({ opened }: { readonly opened: Opened }) {
       aria-labelledby={undefined}
       onCloseAutoFocus={(event) => {
         event.preventDefault();
-        if (useViewer.getState().opened === null) giveFocusBack();
+        if (useViewer.getState().opened === null) restoreFocus();
       }}
     >
       <DropdownMenu.Label className="small-heading menu-label">

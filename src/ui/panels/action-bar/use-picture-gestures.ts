@@ -3,11 +3,11 @@
 
 import { useEffect } from 'react';
 import { create } from 'zustand';
-import { targetOf, touched } from '../../actions/thing-element.ts';
+import { targetOf, touched } from '../../actions/entity-element.ts';
 import { postpone } from '../../clock/timers.ts';
 import { isStill } from '../../components/use-drag.ts';
 import { useScreenKind } from '../../components/use-size.ts';
-import { useAim } from '../../state/selection/aim-store.ts';
+import { usePreview } from '../../state/selection/preview-store.ts';
 import { select, useViewer, type Selection } from '../../state/selection/viewer-store.ts';
 import { watchKeys } from '../../navigation/keys.ts';
 
@@ -35,7 +35,7 @@ export function usePictureGestures(): void {
     };
     const onDown = (event: PointerEvent): void => {
       note(event);
-      useAim.setState({ asksFirst: phone || event.pointerType === 'touch' });
+      usePreview.setState({ asksFirst: phone || event.pointerType === 'touch' });
       down = { x: event.clientX, y: event.clientY, selection: useViewer.getState().selection };
       cancelEnd?.();
       const isInPicture =
@@ -58,14 +58,14 @@ export function usePictureGestures(): void {
     document.addEventListener('pointerdown', onDown, early);
     document.addEventListener('pointerup', onUp, early);
     document.addEventListener('pointercancel', onUp, early);
-    watchKeys(() => useAim.setState({ asksFirst: false }), signal);
+    watchKeys(() => usePreview.setState({ asksFirst: false }), signal);
     document.addEventListener('focusin', note, { signal });
     // This comes after the views' own handlers, which may have selected something.
     document.addEventListener('click', onClick, { signal });
     return () => {
       stop.abort();
       endTapping();
-      useAim.setState({ asksFirst: false });
+      usePreview.setState({ asksFirst: false });
     };
   }, [phone]);
 }

@@ -3,28 +3,28 @@
 
 import { useEffect, useRef, type FormEvent } from 'react';
 import { create } from 'zustand';
-import { by } from '../../../lab/commands/clients.ts';
+import { clientPrefix } from '../../../lab/commands/clients.ts';
 import { t } from '../../../language/translate.ts';
 import { isInTransaction } from '../../../projections/explanations/actions/obstacles.ts';
-import { valueIn } from '../../../projections/topics/clients/unseen.ts';
+import { valueIn } from '../../../projections/topics/clients/other-key-space.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { runLine } from '../../actions/tools.ts';
 import { Button } from '../../components/button.tsx';
 import { Choice } from '../../components/choice.tsx';
-import { useFormWanted } from '../../state/selection/things.ts';
+import { useFormRequest } from '../../state/selection/entities.ts';
 import { useViewer, type ViewerState } from '../../state/selection/viewer-store.ts';
 import { useLive, useModel, useSessionState } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { operations } from './operations.ts';
-import { PathSelect, useStores, USUAL } from './path-select.tsx';
-import { fieldText, NEAREST, requestLine, type Verb } from './request-line.ts';
-import { openForm } from '../../actions/touch.ts';
+import { PathSelect, useStores, DEFAULT_PATH } from './path-select.tsx';
+import { fieldText, NEAREST, requestLine, type FormVerb } from './request-line.ts';
+import { openForm } from '../../actions/apply-tool.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { inNextTask } from '../../clock/timers.ts';
 import { mayAdvise } from '../../../projections/topics/wording/advice.ts';
 
-interface Filled {
-  readonly verb: Verb;
+interface FormValues {
+  readonly verb: FormVerb;
   readonly words: Readonly<Record<string, string>>;
   readonly path: string;
 }
@@ -32,26 +32,28 @@ interface Filled {
 type Draft = ViewerState['draft'];
 
 /** The typed values outlive the form, which closes often. They apply to only one cluster and one pair of accounts. */
-const useFilled = create<{ cluster: string | undefined; draft: Draft; filled: Filled | null }>()(
-  () => ({ cluster: undefined, draft: null, filled: null }),
-);
+const useFormValues = create<{
+  cluster: string | undefined;
+  draft: Draft;
+  filled: FormValues | null;
+}>()(() => ({ cluster: undefined, draft: null, filled: null }));
 
-const AT_FIRST = { key: 'eve', value: '50', amount: '30', payer: 'ann', payee: 'bob', age: '3s' };
+const DEFAULTS = { key: 'eve', value: '50', amount: '30', payer: 'ann', payee: 'bob', age: '3s' };
 
-const isStale = (verb: Verb): boolean => verb.startsWith('read');
+const isStale = (verb: FormVerb): boolean => verb.startsWith('read');
 
 const clientsOf = ({ clients }: World): NodeId[] => Object.keys(clients);
 
 const offered = (): ReturnType<typeof operations> =>
   operations().filter(({ verb }) => mayAdvise(verb.split(' ')[0] ?? ''));
 
-const blank = (draft: Draft): Filled => ({
+const blank = (draft: Draft): FormValues => ({
   verb: draft === null ? (offered()[0]?.verb ?? 'put') : 'move',
   words:
     draft === null
-      ? AT_FIRST
-      : { ...AT_FIRST, payer: fieldText(draft.from), payee: fieldText(draft.to) },
-  path: USUAL,
+      ? DEFAULTS
+      : { ...DEFAULTS, payer: fieldText(draft.from), payee: fieldText(draft.to) },
+  path: DEFAULT_PATH,
 });
 
 export function ClientForm({ client }: { readonly client: NodeId }) {
@@ -60,17 +62,17 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
   const own = useSessionState().cluster?.id;
   const cluster = useScene(({ scene }) => scene?.id) ?? own;
   const draft = useViewer((viewer) => viewer.draft);
-  const kept = useFilled((state) =>
+  const saved = useFormValues((state) =>
     state.cluster === cluster && state.draft === draft ? state.filled : null,
   );
-  const filled = kept ?? blank(draft);
-  const fill = (change: Partial<Filled>): void =>
-    useFilled.setState({ cluster, draft, filled: { ...filled, ...change } });
+  const filled = saved ?? blank(draft);
+  const fill = (change: Partial<FormValues>): void =>
+    useFormValues.setState({ cluster, draft, filled: { ...filled, ...change } });
   const { verb, words, path } = filled;
-  const { isWanted, verb: wantedVerb, pair } = useFormWanted();
+  const { isWanted, verb: wantedVerb, pair } = useFormRequest();
   useEffect(() => {
     if (wantedVerb === undefined) return;
-    useFormWanted.setState({ verb: undefined });
+    useFormRequest.setState({ verb: undefined });
     const given = pair && { key: fieldText(pair.key), value: fieldText(pair.value) };
     fill({ verb: wantedVerb, words: { ...words, ...given } });
   });
@@ -84,7 +86,7 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
       );
       first?.focus();
       if (first instanceof HTMLInputElement) first.select();
-      useFormWanted.setState({ isWanted: false });
+      useFormRequest.setState({ isWanted: false });
     });
   }, [isWanted, pair]);
   const submit = (event: FormEvent<HTMLFormElement>): void => {
@@ -93,7 +95,7 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
     if (line === null)
       return form.current?.querySelector<HTMLElement>('input:placeholder-shown')?.focus();
     if (verb === 'put') fill({ words: { ...words, value: nextValue(words['value'] ?? '') } });
-    useFormWanted.setState({ pair: undefined });
+    useFormRequest.setState({ pair: undefined });
     // An open transaction needs further requests, so the form stays until it ends.
     const keepsSelection = isInTransaction(source.world, client);
     // If a key exists as both raw and transactional, `try` means the transactional one.
@@ -103,14 +105,14 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
       words['key'] === fieldText(pair.key) &&
       valueIn(source.world, 'raw', pair.key) !== null;
     // Untranslated: it is a console line.
-    return void runLine(session, by(client) + (meansRawKey ? line : `try ${line}`), {
+    return void runLine(session, clientPrefix(client) + (meansRawKey ? line : `try ${line}`), {
       keepsSelection,
     });
   };
-  const choose = (chosen: Verb): void => {
+  const choose = (chosen: FormVerb): void => {
     // The default key has not been written yet, so it has no old versions to read.
-    const isNew = isStale(chosen) && words['key'] === AT_FIRST.key;
-    fill({ verb: chosen, words: isNew ? { ...words, key: AT_FIRST.payer } : words });
+    const isNew = isStale(chosen) && words['key'] === DEFAULTS.key;
+    fill({ verb: chosen, words: isNew ? { ...words, key: DEFAULTS.payer } : words });
   };
   const stores = useStores();
   const clients = useModel(clientsOf);

@@ -1,7 +1,7 @@
 // Defines the operations in the client request form, each with its description and fields.
 
 import { perLanguage, t } from '../../../language/translate.ts';
-import type { Verb } from './request-line.ts';
+import type { FormVerb } from './request-line.ts';
 
 interface Field {
   readonly name: string;
@@ -11,7 +11,7 @@ interface Field {
 }
 
 interface Operation {
-  readonly verb: Verb;
+  readonly verb: FormVerb;
   readonly means: string;
   readonly fields: readonly Field[];
 }

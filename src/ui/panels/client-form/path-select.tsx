@@ -1,21 +1,21 @@
 // Renders the choice of read path: the cluster's default, a lease read, a read index, or a chosen replica.
 
 import { t } from '../../../language/translate.ts';
-import { storesOf } from '../../../projections/topics/cluster/questions.ts';
+import { storesOf } from '../../../projections/topics/cluster/selectors.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { Choice } from '../../components/choice.tsx';
 import { useModel } from '../../state/cluster/live.ts';
 import { NEAREST } from './request-line.ts';
 
-export const USUAL = ' ';
+export const DEFAULT_PATH = ' ';
 
 // Untranslated: this is part of a console line.
 const pathOption = (path: string): string => ` --path ${path}`;
 
 /** Each read path's console option, label and description. */
-const ways = () =>
+const paths = () =>
   [
-    [USUAL, t('default'), t('as set by client.lease-reads')],
+    [DEFAULT_PATH, t('default'), t('as set by client.lease-reads')],
     [pathOption('lease'), t('lease'), t('the leader’s lease: no message')],
     [pathOption('read-index'), t('read index'), t('the leader asks a majority first')],
   ] as const;
@@ -44,7 +44,7 @@ export function PathSelect({ path, onChoose }: PathSelectProps) {
       label={t('Read path')}
       className="path-select"
       value={path}
-      options={[...ways(), ...stores]}
+      options={[...paths(), ...stores]}
       onChoose={onChoose}
     />
   );

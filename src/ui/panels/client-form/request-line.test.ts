@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest';
 import { readLine } from '../../../lab/console/console.ts';
 import type { Command } from '../../../sim/command.ts';
-import { requestLine, type Verb } from './request-line.ts';
+import { requestLine, type FormVerb } from './request-line.ts';
 
 /** Parses the form's line as the console does. */
-function requestOf(verb: Verb, words: Record<string, string>, path = ' '): unknown {
+function requestOf(verb: FormVerb, words: Record<string, string>, path = ' '): unknown {
   const line = requestLine(verb, words, path);
   if (line === null) return null;
   const read = readLine(`try ${line}`, { nodes: ['s1', 's2'], regions: [1] });
-  const wish = read.ok && read.action.type === 'try' ? read.action.wish : null;
-  if (wish?.type === 'request') return wish.request;
-  if (wish?.type === 'move') return { type: 'move', ...wish.payment };
+  const request = read.ok && read.action.type === 'try' ? read.action.request : null;
+  if (request?.type === 'request') return request.request;
+  if (request?.type === 'move') return { type: 'move', ...request.payment };
   if (!read.ok || read.action.type !== 'command') throw new Error(`${line} is no command`);
   return (read.action.command as Extract<Command, { type: 'request' }>).request;
 }
 
-test.each<[Verb, Record<string, string>, string, unknown]>([
+test.each<[FormVerb, Record<string, string>, string, unknown]>([
   ['put', { key: ' ä ', value: '1' }, ' ', { type: 'put', key: '\u00c3\u00a4', value: '1' }],
   ['put', { key: 'two words', value: '' }, ' ', { type: 'put', key: 'two words', value: '' }],
   ['delete', { key: "it's" }, ' ', { type: 'delete', key: "it's" }],

@@ -3,10 +3,10 @@
 
 import { bytesOf, hexOf, type Bytes } from '../../../base/bytes.ts';
 import { bytesOfPrintable, printable } from '../../../base/printable.ts';
-import { wordOf } from '../../../projections/topics/wording/line-word.ts';
+import { wordOf } from '../../../projections/topics/wording/console-word.ts';
 
 /** The form's operations: commands on keys, and a transfer between two accounts. */
-export type Verb =
+export type FormVerb =
   | 'put'
   | 'get'
   | 'read --stale'
@@ -19,7 +19,7 @@ export type Verb =
 export const NEAREST = 'nearest';
 
 /** The inputs that cannot stay empty. */
-const NEEDED: Readonly<Record<Verb, readonly string[]>> = {
+const REQUIRED: Readonly<Record<FormVerb, readonly string[]>> = {
   put: ['key'],
   get: ['key'],
   'read --stale': ['key', 'age'],
@@ -36,13 +36,13 @@ export const fieldText = (bytes: Bytes): string =>
 
 /** `path` is the console option for the read path. Returns null if a required field is empty. */
 export function requestLine(
-  verb: Verb,
+  verb: FormVerb,
   words: Readonly<Record<string, string>>,
   path: string,
 ): string | null {
-  const given = (name: string) => (words[name] ?? '').trim();
-  const word = (name: string) => wordOf(bytesOfPrintable(given(name)));
-  if (NEEDED[verb].some((name) => given(name) === '')) return null;
+  const field = (name: string) => (words[name] ?? '').trim();
+  const word = (name: string) => wordOf(bytesOfPrintable(field(name)));
+  if (REQUIRED[verb].some((name) => field(name) === '')) return null;
   switch (verb) {
     case 'put':
       return `${verb} ${word('key')} ${word('value')}`;
@@ -50,14 +50,14 @@ export function requestLine(
       return `get ${word('key')}${path}`;
     case 'read --stale':
     case 'read --max-stale':
-      return `${verb} ${word('age')} ${word('key')} --store ${given('store') || NEAREST}`;
+      return `${verb} ${word('age')} ${word('key')} --store ${field('store') || NEAREST}`;
     case 'delete':
       return `delete ${word('key')}`;
     case 'scan':
       return `scan ${word('key')} ${word('to')} limit 20${path}`;
     case 'move':
-      return `move ${given('amount')} ${word('payer')} ${word('payee')}`;
+      return `move ${field('amount')} ${word('payer')} ${word('payee')}`;
     case 'cas':
-      return `cas ${word('key')} ${given('previous') === '' ? '--absent' : word('previous')} ${word('value')}`;
+      return `cas ${word('key')} ${field('previous') === '' ? '--absent' : word('previous')} ${word('value')}`;
   }
 }

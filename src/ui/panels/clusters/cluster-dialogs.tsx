@@ -4,7 +4,7 @@ import { t } from '../../../language/translate.ts';
 import { HistoriesDialog } from '../histories/histories-dialog.tsx';
 import { SettingsDialog } from '../settings/settings-dialog.tsx';
 import { Button } from '../../components/button.tsx';
-import { Window } from '../../components/window.tsx';
+import { Modal } from '../../components/modal.tsx';
 import { closeDialog, openDialog, useDialog } from '../../state/selection/dialogs.ts';
 import { exportFormats } from '../../views/messages/export-formats.ts';
 import { useLive } from '../../state/cluster/live.ts';
@@ -31,7 +31,7 @@ export function ClusterDialogs() {
 function ExportDialog({ open }: { readonly open: boolean }) {
   const live = useLive();
   return (
-    <Window
+    <Modal
       className="dialog-narrow"
       title={t('Export')}
       about={t('These files are for other programs. Loom cannot open them.')}
@@ -52,6 +52,6 @@ function ExportDialog({ open }: { readonly open: boolean }) {
           </Button>
         ))}
       </div>
-    </Window>
+    </Modal>
   );
 }

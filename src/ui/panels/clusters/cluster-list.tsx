@@ -3,13 +3,13 @@
 import { useCallback, useEffect, useState, type ReactNode } from 'react';
 import type { Clusters, ClusterRow, Session } from '../../../browser/protocol/session-types.ts';
 import { Button } from '../../components/button.tsx';
-import { Window } from '../../components/window.tsx';
+import { Modal } from '../../components/modal.tsx';
 import { t } from '../../../language/translate.ts';
 import { useLive, useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
-import { storeCount } from '../../state/cluster/readings.ts';
+import { storeCount } from '../../state/cluster/world-queries.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { HistoryRows } from '../histories/history-rows.tsx';
-import { say } from '../../actions/say-done.ts';
+import { reportResult } from '../../actions/report-and-save.ts';
 import { clusterName } from '../../state/selection/cluster-name.ts';
 import { bytesWords } from './size-words.ts';
 import { RowActions } from '../../components/row-actions.tsx';
@@ -29,7 +29,7 @@ interface ClusterListProps {
 export function ClusterList({ open, onClose, onNew }: ClusterListProps) {
   const live = useLive();
   return (
-    <Window title={t('Clusters in this browser')} open={open} onClose={onClose} closes={null}>
+    <Modal title={t('Clusters in this browser')} open={open} onClose={onClose} closes={null}>
       <ClusterRows onOpened={onClose}>
         <div className="dialog-actions">
           <Button
@@ -49,7 +49,7 @@ export function ClusterList({ open, onClose, onNew }: ClusterListProps) {
           </Button>
         </div>
       </ClusterRows>
-    </Window>
+    </Modal>
   );
 }
 
@@ -116,10 +116,10 @@ const deletedWords = ({ open, name, isTraffic }: ClusterRow, now: string | undef
         name: clusterName(name),
       });
 
-async function bringBack(session: Session, name: string): Promise<void> {
+async function restore(session: Session, name: string): Promise<void> {
   const done = await session.clusters.undoRemove();
   // Untranslated: it stands in for a console line.
-  say(
+  reportResult(
     `bring back ${name}`,
     done,
     t('{name} is back, with all its data.', { name: clusterName(name) }),
@@ -138,11 +138,7 @@ function Deleted({ onChanged }: { onChanged: () => void }) {
         <strong>{clusterName(name)}</strong>
         <span className="fine-print">{withSize(t('deleted, can be restored'), bytes)}</span>
       </div>
-      <Button
-        look="small"
-        icon="undo"
-        onClick={() => void bringBack(session, name).then(onChanged)}
-      >
+      <Button look="small" icon="undo" onClick={() => void restore(session, name).then(onChanged)}>
         {t('Restore')}
       </Button>
       <Button
@@ -178,12 +174,12 @@ function Row({ row, onChanged, onOpened }: RowProps) {
   const remove = () =>
     session.clusters.remove(row.id).then((done) => {
       // Untranslated: it stands in for a console line.
-      say(`delete ${row.name}`, done, '');
+      reportResult(`delete ${row.name}`, done, '');
       if (done.ok)
         showNotice({
           icon: 'trash',
           text: deletedWords(row, session.state().cluster?.name),
-          undo: { label: t('Undo'), run: () => void bringBack(session, row.name) },
+          undo: { label: t('Undo'), run: () => void restore(session, row.name) },
         });
       else setProblem(done.reason);
       onChanged();
@@ -195,7 +191,7 @@ function Row({ row, onChanged, onOpened }: RowProps) {
   const open = () =>
     void switchTo().then((done) => {
       // Untranslated: it stands in for a console line.
-      say(
+      reportResult(
         `open ${row.name}`,
         done,
         t('{stores, plural, one {# store} other {# stores}}, seed {seed}.', {

@@ -9,26 +9,26 @@ import { t } from '../../../language/translate.ts';
 import { saveRecording } from '../../actions/cluster-files.ts';
 import { clusterScreen } from '../../actions/cluster-screen.ts';
 import { homeSession } from '../../actions/lesson/scene-threads.ts';
-import { offerFile } from '../../actions/say-done.ts';
+import { download } from '../../actions/report-and-save.ts';
 import { Button } from '../../components/button.tsx';
 import { tryAgain } from '../../components/loading.tsx';
 import { navigate, routeNow, useRoute } from '../../navigation/navigate.ts';
-import { kindOf } from '../../navigation/route.ts';
+import { routeKindOf } from '../../navigation/route.ts';
 import { useUpdates } from '../../platform/updates.ts';
 import { useSession, useSessionState } from '../../state/cluster/live.ts';
 import { useInScene } from '../../state/lesson/scene-store.ts';
 import { failureText, setViewer } from '../../state/selection/viewer-store.ts';
-import { OtherClusters, Page, Reload, Report, WaysOn } from './pages.tsx';
+import { OtherClusters, Page, Reload, Report, ContinueOptions } from './phase-page.tsx';
 
-function drawAgain(): void {
+function rerender(): void {
   setViewer({ failure: null });
   tryAgain();
 }
 
 /** If the workbench itself has failed, the first screen still shows the cluster. */
 function backToCluster(): void {
-  navigate(kindOf(routeNow()) === 'cluster' ? { screen: 'first' } : clusterScreen());
-  drawAgain();
+  navigate(routeKindOf(routeNow()) === 'cluster' ? { screen: 'first' } : clusterScreen());
+  rerender();
 }
 
 const noChanges = () => () => undefined;
@@ -45,13 +45,13 @@ export const SaveCluster = ({ session }: { readonly session: Session }): ReactNo
   </Button>
 );
 
-interface WaysProps {
+interface RecoveryOptionsProps {
   readonly canRetry: boolean;
   /** A reload is offered only if it could help, and if the cluster survives it. */
   readonly reloadHelps: boolean;
 }
 
-function Ways({ canRetry, reloadHelps }: WaysProps): ReactNode {
+function RecoveryOptions({ canRetry, reloadHelps }: RecoveryOptionsProps): ReactNode {
   const home = homeSession();
   const state = useHomeState();
   const isAway = useRoute(({ screen }) => screen !== 'first');
@@ -70,7 +70,7 @@ function Ways({ canRetry, reloadHelps }: WaysProps): ReactNode {
       )}
       <div className="button-row page-actions">
         {canRetry && (
-          <Button look="primary" icon="restart" onClick={drawAgain}>
+          <Button look="primary" icon="restart" onClick={rerender}>
             {t('Try again')}
           </Button>
         )}
@@ -93,7 +93,7 @@ export function ScreenNotLoaded(): ReactNode {
           ? t('This tab still runs the earlier version, whose files are no longer on the server.')
           : t('Check your network, then try again.')}
       </p>
-      <Ways canRetry reloadHelps={updated} />
+      <RecoveryOptions canRetry reloadHelps={updated} />
     </Page>
   );
 }
@@ -103,7 +103,7 @@ export const CannotStart = ({ error }: { readonly error: unknown }): ReactNode =
     <p>
       {t('Loom has a bug, or this browser lacks something it needs. Your data is not touched.')}
     </p>
-    <Ways canRetry={false} reloadHelps />
+    <RecoveryOptions canRetry={false} reloadHelps />
     <Report text={failureText(error)} />
   </Page>
 );
@@ -116,14 +116,14 @@ export function Failed({ reason }: { readonly reason: string }): ReactNode {
   const isScene = useInScene();
   const session = useSession();
   const state = useSessionState();
-  const isCluster = useRoute(kindOf) === 'cluster';
+  const isCluster = useRoute(routeKindOf) === 'cluster';
   const hasStopped = state.phase.name === 'failed';
   useRedrawForOtherCluster(state);
   if (hasStopped && !isScene)
     return (
       <Page title={t('Loom stopped because of a bug')}>
         <p>{stoppedWords(state)}</p>
-        <WaysOn first="reload" />
+        <ContinueOptions first="reload" />
         <Report text={reason}>
           <SaveDatabases session={session} />
         </Report>
@@ -137,7 +137,7 @@ export function Failed({ reason }: { readonly reason: string }): ReactNode {
           : t('This screen could not be shown')
       }
     >
-      <Ways canRetry={!hasStopped} reloadHelps={isCluster} />
+      <RecoveryOptions canRetry={!hasStopped} reloadHelps={isCluster} />
       {isCluster && isAllStored(state) && <OtherClusters />}
       <Report text={reason} />
     </Page>
@@ -157,7 +157,7 @@ function stoppedWords(state: SessionState): string {
 function useRedrawForOtherCluster({ phase, cluster }: SessionState): void {
   const failed = useRef(cluster?.id);
   useEffect(() => {
-    if (phase.name === 'running' && cluster?.id !== failed.current) drawAgain();
+    if (phase.name === 'running' && cluster?.id !== failed.current) rerender();
   }, [phase, cluster]);
 }
 
@@ -165,7 +165,7 @@ function SaveDatabases({ session }: { readonly session: Session }): ReactNode {
   const [problem, setProblem] = useState<string | null>(null);
   const save = () =>
     session.clusters.dump().then(
-      (text) => offerFile(text, 'loom-databases.json'),
+      (text) => download(text, 'loom-databases.json'),
       (error: unknown) =>
         setProblem(t('The databases cannot be read: {error}', { error: String(error) })),
     );

@@ -8,10 +8,10 @@ import { PAGE_SETTINGS } from '../../../tikv/config.ts';
 import { freshSeed } from '../../actions/fresh-seed.ts';
 import { Button } from '../../components/button.tsx';
 import { TextField } from '../../components/fields.tsx';
-import { Window } from '../../components/window.tsx';
+import { Modal } from '../../components/modal.tsx';
 import { useSession } from '../../state/cluster/live.ts';
-import { say } from '../../actions/say-done.ts';
-import { withWayBack } from '../../actions/way-back.ts';
+import { reportResult } from '../../actions/report-and-save.ts';
+import { withReturnOffer } from '../../actions/return-offer.ts';
 
 const STORES = [1, 2, 3, 4, 5, 6, 7];
 const PDS = [1, 3, 5];
@@ -19,7 +19,7 @@ const ZONES = [1, 2, 3];
 
 export function NewCluster({ open, onClose }: { open: boolean; onClose: () => void }) {
   return (
-    <Window
+    <Modal
       className="dialog-narrow"
       title={t('New cluster')}
       about={t('Your other clusters do not change.')}
@@ -32,7 +32,7 @@ export function NewCluster({ open, onClose }: { open: boolean; onClose: () => vo
       closes={null}
     >
       <NewClusterForm onClose={onClose} />
-    </Window>
+    </Modal>
   );
 }
 
@@ -51,7 +51,7 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
     if (!/^\d+$/.test(seed) || number > SEED_MAX)
       return setProblem(t('The seed must be a whole number from 0 to {most}.', { most: SEED_MAX }));
     setBusy(true);
-    void withWayBack(session, async () => {
+    void withReturnOffer(session, async () => {
       const done = await session.clusters.create({
         stores,
         clients: zones,
@@ -63,7 +63,7 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
         seed: number,
       });
       // Untranslated: it stands in for a console line.
-      if (done.ok) say('new cluster', done, words);
+      if (done.ok) reportResult('new cluster', done, words);
       return done;
     }).then((done) => {
       setBusy(false);

@@ -5,23 +5,23 @@ import { memo, useCallback, useMemo, useState, type KeyboardEvent } from 'react'
 import { t } from '../../../language/translate.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { clock, nameAmong, series } from '../../../projections/state/format.ts';
-import { lineKey, lineText, type Line } from '../../../projections/topics/wording/line.ts';
+import { lineKey, lineText, type ListLine } from '../../../projections/topics/wording/line.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { Button } from '../../components/button.tsx';
-import { useAllLines, useLive, useLiveModel, useLooking } from '../../state/cluster/live.ts';
-import { useInSceneVoice } from '../../state/lesson/scene-lines.ts';
+import { useAllLines, useLive, useLiveModel, usePastView } from '../../state/cluster/live.ts';
+import { useLinesForScene } from '../../state/lesson/scene-lines.ts';
 import { toggleEventColumns } from '../../state/selection/panels.ts';
 import { GlyphMark } from '../job-frame/glyph.tsx';
-import { JobHead } from '../job-frame/job-frame.tsx';
+import { PanelHead } from '../job-frame/panel-frame.tsx';
 import { LogFilters } from './log-filters.tsx';
 import {
-  columnsOf,
+  logColumnsOf,
   EVERYTHING,
   filtered,
   marksOf,
   type LogFilter,
 } from '../../components/log-rows.ts';
-import { goTo, LINK_WORDS, linkOf, useLinks, type Link } from './log-links.ts';
+import { goTo, LINK_WORDS, linkOf, useLinks, type CausalLink } from './log-links.ts';
 import { useRowWindow } from '../../components/row-window.ts';
 import { px } from '../../drawing/place.ts';
 
@@ -30,7 +30,7 @@ const ROW = 26;
 const PHONE_ROW = 48;
 const COLUMN = 34;
 
-const nodesOf = (world: World): NodeId[] => columnsOf(Object.keys(world.nodes));
+const nodesOf = (world: World): NodeId[] => logColumnsOf(Object.keys(world.nodes));
 const regionsOf = (world: World): number[] => Object.keys(world.regions).map(Number);
 
 /** On a phone the columns become one list. A tap highlights a row's causes and effects, and a button jumps to its time. */
@@ -38,7 +38,7 @@ export function EventLog({ phone = false }: { phone?: boolean }) {
   const [filter, setFilter] = useState<LogFilter>(EVERYTHING);
   const columns = useLiveModel(nodesOf);
   const regions = useLiveModel(regionsOf);
-  const lines = useInSceneVoice(useAllLines());
+  const lines = useLinesForScene(useAllLines());
   const shown = useMemo(() => filtered(lines, filter), [lines, filter]);
   const names = columns.map((node) => (
     <button
@@ -54,7 +54,7 @@ export function EventLog({ phone = false }: { phone?: boolean }) {
   ));
   return (
     <section className={phone ? 'job log-list' : 'job event-log'} aria-label={t('Event log')}>
-      <JobHead title={t('Events')}>
+      <PanelHead title={t('Events')}>
         <Button
           look="plain small"
           hint={t('Back to the plain list')}
@@ -63,7 +63,7 @@ export function EventLog({ phone = false }: { phone?: boolean }) {
         >
           {t('List')}
         </Button>
-      </JobHead>
+      </PanelHead>
       <LogFilters filter={filter} onFilter={setFilter} regions={regions} shown={shown.length} />
       {phone ? (
         <div className="log-nodes" role="group" aria-label={t('Which node')}>
@@ -84,14 +84,14 @@ export function EventLog({ phone = false }: { phone?: boolean }) {
 }
 
 interface RowsProps {
-  readonly lines: readonly Line[];
+  readonly lines: readonly ListLine[];
   readonly columns: readonly NodeId[];
 }
 
 /** Tracks the visible rows, the active row, and its causes and effects. */
-function useRows(lines: readonly Line[], row: number) {
+function useRows(lines: readonly ListLine[], row: number) {
   const { source } = useLive();
-  const looking = useLooking();
+  const looking = usePastView();
   const [active, setActive] = useState<string | null>(null);
   const view = useRowWindow<HTMLDivElement>(lines.length, { row, anchor: 'newest' });
   const { lit, light } = useLinks(source);
@@ -111,13 +111,13 @@ function useRows(lines: readonly Line[], row: number) {
   return { ...view, source, lit, light, active, setActive, rows };
 }
 
-const None = ({ lines }: { lines: readonly Line[] }) =>
+const None = ({ lines }: { lines: readonly ListLine[] }) =>
   lines.length === 0 && <p className="panel-empty log-none">{t('No such event yet.')}</p>;
 
-function List({ lines }: { lines: readonly Line[] }) {
+function List({ lines }: { lines: readonly ListLine[] }) {
   const { box, onScroll, rowHeight, light, setActive, rows } = useRows(lines, PHONE_ROW);
   const choose = useCallback(
-    (line: Line) => {
+    (line: ListLine) => {
       setActive(lineKey(line));
       light(line);
     },
@@ -154,13 +154,13 @@ function Rows({ lines, columns }: RowsProps) {
     reveal(at);
   };
   const go = useCallback(
-    (line: Line) => {
+    (line: ListLine) => {
       setActive(lineKey(line));
       goTo(source, line);
     },
     [source, setActive],
   );
-  const keyed = (event: KeyboardEvent) => {
+  const onKeyDown = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.altKey || event.metaKey) return;
     const page = Math.max(1, Math.floor(height / rowHeight) - 1);
     const line = lines[place];
@@ -186,7 +186,7 @@ function Rows({ lines, columns }: RowsProps) {
       aria-rowcount={lines.length}
       aria-activedescendant={rows.some((row) => row.active) ? rowId(active) : undefined}
       onScroll={onScroll}
-      onKeyDown={keyed}
+      onKeyDown={onKeyDown}
       onMouseLeave={() => light(null)}
     >
       <div role="rowgroup" style={{ height: lines.length * rowHeight, position: 'relative' }}>
@@ -213,18 +213,18 @@ const templateOf = (columns: readonly NodeId[]): string =>
 const rowId = (key: string | null): string => `log-row-${(key ?? '').replace(' ', '-')}`;
 
 interface RowProps {
-  readonly line: Line;
+  readonly line: ListLine;
   readonly at: number;
   readonly top: number;
-  readonly link: Link;
+  readonly link: CausalLink;
   readonly active: boolean;
   readonly later: boolean;
 }
 
 interface GridRowProps extends RowProps {
   readonly columns: readonly NodeId[];
-  readonly onPoint: (line: Line | null) => void;
-  readonly onGo: (line: Line) => void;
+  readonly onPoint: (line: ListLine | null) => void;
+  readonly onGo: (line: ListLine) => void;
 }
 
 const Row = memo(function Row(props: GridRowProps) {
@@ -284,21 +284,21 @@ const Row = memo(function Row(props: GridRowProps) {
 });
 
 function Arrow({ from, to }: { from: number; to: number }) {
-  const way = Math.sign(to - from);
-  const start = from + way * 9;
-  const end = to - way * 3;
+  const direction = Math.sign(to - from);
+  const start = from + direction * 9;
+  const end = to - direction * 3;
   const y = ROW / 2;
   return (
     <path
       className="log-arrow"
-      d={`M${start} ${y}H${end}M${end - way * 5} ${y - 4}L${end} ${y}L${end - way * 5} ${y + 4}`}
+      d={`M${start} ${y}H${end}M${end - direction * 5} ${y - 4}L${end} ${y}L${end - direction * 5} ${y + 4}`}
     />
   );
 }
 
 interface ItemProps extends RowProps {
   readonly of: number;
-  readonly onChoose: (line: Line) => void;
+  readonly onChoose: (line: ListLine) => void;
 }
 
 const Item = memo(function Item(props: ItemProps) {

@@ -7,10 +7,10 @@ import type { World } from '../../../projections/state/world.ts';
 import {
   lineKey,
   lineText,
-  type Family,
-  type Line,
+  type LineFamily,
+  type ListLine,
 } from '../../../projections/topics/wording/line.ts';
-import { leadTo } from '../../actions/lead-to.ts';
+import { showMoment } from '../../actions/show-moment.ts';
 import { WhyButton } from '../why/why-button.tsx';
 import { Button } from '../../components/button.tsx';
 import { regionBefore } from '../../components/log-rows.ts';
@@ -20,20 +20,20 @@ import { WholeLines } from '../../components/whole-lines.tsx';
 import { unbroken } from '../../drawing/words.ts';
 import { showSelection, toggleEventColumns, usePanels } from '../../state/selection/panels.ts';
 import { select, useViewer, type Selection } from '../../state/selection/viewer-store.ts';
-import { useTempo } from '../../state/cluster/tempo.ts';
+import { useMessageVisibility } from '../../state/cluster/message-visibility.ts';
 import { useLines, useLive, useModel, useSessionState } from '../../state/cluster/live.ts';
-import { useInSceneVoice } from '../../state/lesson/scene-lines.ts';
+import { useLinesForScene } from '../../state/lesson/scene-lines.ts';
 import { usePinned, useManyRegions } from '../../state/view/use-view.ts';
 import { EventLog } from './event-log.tsx';
 import { GlyphMark } from '../job-frame/glyph.tsx';
-import { JobHead } from '../job-frame/job-frame.tsx';
-import { Kinds } from './log-filters.tsx';
+import { PanelHead } from '../job-frame/panel-frame.tsx';
+import { KindFilter } from './log-filters.tsx';
 import { Slots } from './row-recycling.ts';
 
 /** The maximum number of lines in the list. Older ones are available in the console and from `window.lab.events`. */
-const MOST = 150;
+const LINES_MAX = 150;
 /** The number of lines listed until the user scrolls. It is small because the list changes twelve times a second. */
-const AT_FIRST = 30;
+const INITIAL_LINES = 30;
 /**
  * The options for virtualizing the list. `row` is the minimum height of `.event-button`. One extra row is rendered
  * below the visible area, so that Tab can reach it and scroll the list.
@@ -41,28 +41,28 @@ const AT_FIRST = 30;
 const WINDOW = { row: 34, anchor: 'top', around: 1 } as const;
 
 /** The kinds of events that are listed by default in the bank view, where replication is only background activity. */
-const OF_THE_BANK: readonly Family[] = ['clients', 'faults'];
+const BANK_FAMILIES: readonly LineFamily[] = ['clients', 'faults'];
 
-export function EventsJob() {
+export function EventsPanel() {
   const hasColumns = usePanels((panels) => panels.hasColumns);
   const isBank = usePinned().length > 0;
   const { phone } = useScreenKind();
   if (hasColumns) return <EventLog phone={phone} />;
-  return <EventsList key={`${isBank}`} first={isBank ? OF_THE_BANK : null} />;
+  return <EventsList key={`${isBank}`} first={isBank ? BANK_FAMILIES : null} />;
 }
 
 /** The line that the user clicked, and the resulting selection. The line stays chosen until the selection changes. */
 interface Chosen {
-  readonly line: Line;
+  readonly line: ListLine;
   readonly selection: Selection;
 }
 
 /** The event list with its filter. `first` gives the kinds of events to show initially, or null for all kinds. */
-function EventsList({ first }: { readonly first: readonly Family[] | null }) {
+function EventsList({ first }: { readonly first: readonly LineFamily[] | null }) {
   const [families, setFamilies] = useState(first);
   const [last, setLast] = useState<Chosen | null>(null);
   const chosen = useViewer(({ selection }) => (selection === last?.selection ? last : null));
-  const lines = useInSceneVoice(useLines());
+  const lines = useLinesForScene(useLines());
   const shown = families === null ? lines : lines.filter((line) => families.includes(line.family));
   return (
     <section className="job events" aria-label={t('Events')}>
@@ -99,7 +99,7 @@ function ChosenLine({ line, selection }: Chosen) {
     >
       <p className="ellipsis">{lineText(line)}</p>
       <WhyButton selection={selection} />
-      <Button look="small" onClick={() => leadTo(live, line.at)}>
+      <Button look="small" onClick={() => showMoment(live, line.at)}>
         {t('Go there')}
       </Button>
       {selection.type !== 'event' && (
@@ -111,7 +111,7 @@ function ChosenLine({ line, selection }: Chosen) {
   );
 }
 
-const HiddenHeartbeats = () => !useTempo().heartbeats && <HeartbeatCount />;
+const HiddenHeartbeats = () => !useMessageVisibility().heartbeats && <HeartbeatCount />;
 
 const heartbeatsOf = ({ heartbeats }: World): World['heartbeats'] => heartbeats;
 
@@ -128,7 +128,7 @@ function HeartbeatCount() {
 }
 
 interface RowsProps {
-  readonly lines: readonly Line[];
+  readonly lines: readonly ListLine[];
   /** The key of the chosen line. */
   readonly chosen: string | null;
   readonly onChoose: (chosen: Chosen) => void;
@@ -140,8 +140,8 @@ function Rows({ lines, chosen, onChoose }: RowsProps) {
     () => violations.flatMap((found) => found.witnesses.map(({ n }) => n)),
     [violations],
   );
-  const [room, setRoom] = useState(AT_FIRST);
-  const listed = Math.min(room, lines.length);
+  const [limit, setLimit] = useState(INITIAL_LINES);
+  const listed = Math.min(limit, lines.length);
   const { box, onScroll, top, to } = useRowWindow<HTMLDivElement>(listed, WINDOW);
   // While time runs, rows below the visible area would needlessly render twelve times a second. Replace them with empty
   // space of the same height.
@@ -159,8 +159,8 @@ function Rows({ lines, chosen, onChoose }: RowsProps) {
       onScroll={({ currentTarget: list }) => {
         const below = list.scrollHeight - list.scrollTop - list.clientHeight;
         onScroll();
-        if (list.scrollTop === 0) setRoom(AT_FIRST);
-        else if (below < list.clientHeight) setRoom(Math.min(MOST, room + AT_FIRST));
+        if (list.scrollTop === 0) setLimit(INITIAL_LINES);
+        else if (below < list.clientHeight) setLimit(Math.min(LINES_MAX, limit + INITIAL_LINES));
       }}
     >
       <ol aria-label={t('Newest first')}>
@@ -180,8 +180,8 @@ function Rows({ lines, chosen, onChoose }: RowsProps) {
 }
 
 interface HeadProps {
-  readonly families: readonly Family[] | null;
-  readonly onChoose: (families: readonly Family[] | null) => void;
+  readonly families: readonly LineFamily[] | null;
+  readonly onChoose: (families: readonly LineFamily[] | null) => void;
 }
 
 /**
@@ -190,8 +190,8 @@ interface HeadProps {
 const Head = memo(function Head({ families, onChoose }: HeadProps) {
   const { phone } = useScreenKind();
   return (
-    <JobHead title={t('Events')}>
-      <Kinds families={families} onChoose={onChoose} align="end" />
+    <PanelHead title={t('Events')}>
+      <KindFilter families={families} onChoose={onChoose} align="end" />
       <Button
         look="plain small"
         hint={t('One column for each node, with causes and effects')}
@@ -200,12 +200,12 @@ const Head = memo(function Head({ families, onChoose }: HeadProps) {
       >
         {phone ? t('Causes') : t('Columns')}
       </Button>
-    </JobHead>
+    </PanelHead>
   );
 });
 
 interface EventRowProps {
-  readonly line: Line;
+  readonly line: ListLine;
   /** Whether the cluster has several Regions, in which case a line names its Region. */
   readonly many: boolean;
   readonly witness: boolean;
@@ -239,7 +239,7 @@ const EventRow = memo(function EventRow({ line, many, witness, chosen, onChoose 
 });
 
 /** Returns what a click on this line selects: its log entry, operation or node, or else the event itself. */
-function selectionOf(line: Line): Selection {
+function selectionOf(line: ListLine): Selection {
   const [node] = line.nodes;
   const via = { n: line.n, text: lineText(line) };
   if (line.index !== null) return { type: 'entry', index: line.index, via };

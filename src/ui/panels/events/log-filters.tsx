@@ -2,7 +2,7 @@
 
 import { DropdownMenu } from 'radix-ui';
 import { t } from '../../../language/translate.ts';
-import type { Family } from '../../../projections/topics/wording/line.ts';
+import type { LineFamily } from '../../../projections/topics/wording/line.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { Button } from '../../components/button.tsx';
 import { Select } from '../../components/fields.tsx';
@@ -18,14 +18,14 @@ interface LogFiltersProps {
 }
 
 export function LogFilters({ filter, onFilter, regions, shown }: LogFiltersProps) {
-  const isOpen = filter === EVERYTHING;
+  const isUnfiltered = filter === EVERYTHING;
   return (
     <div className="log-filters">
-      <Kinds
+      <KindFilter
         families={filter.families}
         onChoose={(families) => onFilter({ ...filter, families })}
       />
-      {regions.length > 1 && <Regions filter={filter} onFilter={onFilter} regions={regions} />}
+      {regions.length > 1 && <RegionFilter filter={filter} onFilter={onFilter} regions={regions} />}
       <input
         className="input log-search"
         type="search"
@@ -37,7 +37,7 @@ export function LogFilters({ filter, onFilter, regions, shown }: LogFiltersProps
       <span className="fine-print log-count" role="status">
         {t('{shown, plural, one {# line} other {# lines}}', { shown })}
       </span>
-      {!isOpen && (
+      {!isUnfiltered && (
         <Button look="text" onClick={() => onFilter(EVERYTHING)}>
           {t('Show all')}
         </Button>
@@ -46,17 +46,17 @@ export function LogFilters({ filter, onFilter, regions, shown }: LogFiltersProps
   );
 }
 
-interface KindsProps {
+interface KindFilterProps {
   /** The selected families, or null for all. */
-  readonly families: readonly Family[] | null;
-  readonly onChoose: (families: readonly Family[] | null) => void;
+  readonly families: readonly LineFamily[] | null;
+  readonly onChoose: (families: readonly LineFamily[] | null) => void;
   readonly align?: 'start' | 'end';
 }
 
 /** A menu of event kinds. The first choice narrows the list to that kind, and later ones add or remove a kind. */
-export function Kinds({ families, onChoose, align = 'start' }: KindsProps) {
+export function KindFilter({ families, onChoose, align = 'start' }: KindFilterProps) {
   const chosen = families ?? [];
-  const toggle = (family: Family) => {
+  const toggle = (family: LineFamily) => {
     const others = chosen.filter((each) => each !== family);
     const next = others.length < chosen.length ? others : [...chosen, family];
     onChoose(next.length === 0 ? null : next);
@@ -87,7 +87,7 @@ export function Kinds({ families, onChoose, align = 'start' }: KindsProps) {
   );
 }
 
-const FAMILIES: readonly (readonly [Family, () => string])[] = [
+const FAMILIES: readonly (readonly [LineFamily, () => string])[] = [
   ['faults', () => t('Faults')],
   ['elections', () => t('Elections')],
   ['replication', () => t('Replication')],
@@ -96,7 +96,7 @@ const FAMILIES: readonly (readonly [Family, () => string])[] = [
   ['messages', () => t('Messages')],
 ];
 
-function Regions({ filter, onFilter, regions }: Omit<LogFiltersProps, 'shown'>) {
+function RegionFilter({ filter, onFilter, regions }: Omit<LogFiltersProps, 'shown'>) {
   return (
     <Select
       options={[

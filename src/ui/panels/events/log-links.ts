@@ -3,21 +3,21 @@
 import { useCallback, useState } from 'react';
 import { t } from '../../../language/translate.ts';
 import { triggerOf, triggeredBy } from '../../../projections/explanations/triggers/triggers.ts';
-import { lineKey, type Line } from '../../../projections/topics/wording/line.ts';
+import { lineKey, type ListLine } from '../../../projections/topics/wording/line.ts';
 import { select } from '../../state/selection/viewer-store.ts';
 import type { WorldSource } from '../../state/cluster/world-source.ts';
 
 /** The keys of the highlighted lines. */
-export interface Lit {
+export interface Highlight {
   readonly cause: string | null;
   readonly effects: ReadonlySet<string>;
 }
 
-const NOT_LIT: Lit = { cause: null, effects: new Set() };
+const NO_HIGHLIGHT: Highlight = { cause: null, effects: new Set() };
 
-export type Link = 'cause' | 'effect' | null;
+export type CausalLink = 'cause' | 'effect' | null;
 
-export function linkOf(lit: Lit, key: string): Link {
+export function linkOf(lit: Highlight, key: string): CausalLink {
   if (lit.cause === key) return 'cause';
   return lit.effects.has(key) ? 'effect' : null;
 }
@@ -29,13 +29,13 @@ export const LINK_WORDS = {
 
 /** Tracks which lines are highlighted as the cause and effects of a line. */
 export function useLinks(source: WorldSource) {
-  const [lit, setLit] = useState(NOT_LIT);
+  const [lit, setLit] = useState(NO_HIGHLIGHT);
   const light = useCallback(
-    (line: Line | null) => {
-      if (line === null) return setLit(NOT_LIT);
-      const told = source.told();
-      const cause = triggerOf(told, line);
-      const effects = new Set(triggeredBy(told, line).map(lineKey));
+    (line: ListLine | null) => {
+      if (line === null) return setLit(NO_HIGHLIGHT);
+      const lines = source.eventIndex();
+      const cause = triggerOf(lines, line);
+      const effects = new Set(triggeredBy(lines, line).map(lineKey));
       return setLit({ cause: cause === null ? null : lineKey(cause), effects });
     },
     [source],
@@ -44,7 +44,7 @@ export function useLinks(source: WorldSource) {
 }
 
 /** Moves the playhead to a line's time, and selects its subject. */
-export function goTo({ lookBack }: WorldSource, line: Line): void {
+export function goTo({ lookBack }: WorldSource, line: ListLine): void {
   lookBack.toRecord(line.glyph === 'heartbeats' ? line.n : line.lastN);
   const [node] = line.nodes;
   if (line.index !== null) select({ type: 'entry', index: line.index, isInList: true });

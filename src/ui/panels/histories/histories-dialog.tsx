@@ -1,7 +1,7 @@
 // Renders the dialog that lists the open cluster's histories (alternative branches of its run).
 
 import { t } from '../../../language/translate.ts';
-import { Window } from '../../components/window.tsx';
+import { Modal } from '../../components/modal.tsx';
 import { useSessionState } from '../../state/cluster/live.ts';
 import { HistoryRows } from './history-rows.tsx';
 
@@ -9,7 +9,7 @@ export function HistoriesDialog({ onClose }: { readonly onClose: () => void }) {
   const { cluster, histories } = useSessionState();
   if (cluster === null) return null;
   return (
-    <Window
+    <Modal
       title={t('Histories')}
       about={t(
         'Acting in the past starts a new history. Open an earlier one to continue from its end. To compare a run with and without an action, press What if beside that action.',
@@ -17,6 +17,6 @@ export function HistoriesDialog({ onClose }: { readonly onClose: () => void }) {
       onClose={onClose}
     >
       <HistoryRows cluster={cluster} histories={histories} onOpened={onClose} />
-    </Window>
+    </Modal>
   );
 }

@@ -11,7 +11,7 @@ import { Button } from '../../components/button.tsx';
 import { RowActions } from '../../components/row-actions.tsx';
 import { noteDone } from '../../actions/history-note.ts';
 import { useSession, useSessionState } from '../../state/cluster/live.ts';
-import { offerFile, saveHistory } from '../../actions/say-done.ts';
+import { download, saveHistory } from '../../actions/report-and-save.ts';
 import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { clusterName } from '../../state/selection/cluster-name.ts';
 import { copyMoment } from '../../actions/lesson/share.ts';
@@ -96,7 +96,7 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
   };
   const save = async () => {
     if (!live) return saveHistory(session, cluster.id, key);
-    return offerFile(await session.exportRecording(), `history-${key}.loom.json`);
+    return download(await session.exportRecording(), `history-${key}.loom.json`);
   };
   const rename = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();

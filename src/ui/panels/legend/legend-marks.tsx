@@ -3,10 +3,10 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { EntryState } from '../../../projections/topics/raft/entry.ts';
+import type { EntryState } from '../../../projections/topics/raft/entry-state.ts';
 import { LogCell } from '../../drawing/log-strip.tsx';
 
-export interface Mark {
+export interface LegendMark {
   /** The values of `data-mark` that this entry explains. The first is its id. */
   readonly names: readonly string[];
   readonly words: string;
@@ -14,12 +14,12 @@ export interface Mark {
   readonly drawing: ReactNode;
 }
 
-export interface MarkGroup {
+export interface LegendGroup {
   readonly heading: string;
-  readonly marks: readonly Mark[];
+  readonly marks: readonly LegendMark[];
 }
 
-const mark = (names: string, words: string, drawing: ReactNode): Mark => ({
+const mark = (names: string, words: string, drawing: ReactNode): LegendMark => ({
   names: names.split(' '),
   words,
   drawing,
@@ -42,7 +42,7 @@ const box = (fill: string, stroke = 'none', dashes?: string) => (
   />
 );
 
-const entry = (state: EntryState, words: string): Mark =>
+const entry = (state: EntryState, words: string): LegendMark =>
   mark(
     state === 'disk' ? 'on-disk' : state,
     words,
@@ -55,7 +55,7 @@ const line = (d: string, stroke: string, width = 1.2, dashes?: string) => (
   <path d={d} fill="none" stroke={paint(stroke)} strokeWidth={width} strokeDasharray={dashes} />
 );
 
-const both = (under: ReactNode, over: ReactNode) => (
+const layered = (under: ReactNode, over: ReactNode) => (
   <>
     {under}
     {over}
@@ -64,7 +64,7 @@ const both = (under: ReactNode, over: ReactNode) => (
 
 const LINK = 'M1 11H31';
 
-const stores = (): Mark[] => [
+const stores = (): LegendMark[] => [
   mark('leader', t('Leader'), box('inv', 'inv')),
   mark('follower', t('Follower'), box('raised', 'ink2')),
   // Untranslated: these are the names of marks.
@@ -76,7 +76,7 @@ const stores = (): Mark[] => [
   mark(
     'paused',
     t('Paused'),
-    both(box('raised', 'lock', '3 2.5'), line('M13.5 6v10M18.5 6v10', 'lock', 2.5)),
+    layered(box('raised', 'lock', '3 2.5'), line('M13.5 6v10M18.5 6v10', 'lock', 2.5)),
   ),
   mark('key', t('A key and its value'), box('cloth', 'cloth')),
   mark('decided', t('Committed, and about to be applied here'), box('none', 'commit')),
@@ -85,18 +85,18 @@ const stores = (): Mark[] => [
   mark(
     'not-kept',
     t('A value that the picture no longer keeps'),
-    both(box('none', 'line2', '3 2.5'), line('M11 11h10', 'muted', 2, '2 2')),
+    layered(box('none', 'line2', '3 2.5'), line('M11 11h10', 'muted', 2, '2 2')),
   ),
   mark(
     'timer',
     t('Time until an election'),
-    both(box('raised', 'line2'), line('M3 20h18', 'election', 4)),
+    layered(box('raised', 'line2'), line('M3 20h18', 'election', 4)),
   ),
-  mark('lease', t('The leader’s lease'), both(box('inv'), line('M3 20h18', 'commit', 4))),
+  mark('lease', t('The leader’s lease'), layered(box('inv'), line('M3 20h18', 'commit', 4))),
 ];
 
 const pill = (hue: string, dashes?: string) =>
-  both(
+  layered(
     <rect
       x="1"
       y="4"
@@ -110,7 +110,7 @@ const pill = (hue: string, dashes?: string) =>
     line('M7 11h11m4-3l3 3-3 3', hue),
   );
 
-const messages = (): Mark[] => [
+const messages = (): LegendMark[] => [
   mark('link', t('A link between two nodes'), line(LINK, 'line2', 2)),
   mark('link-down', t('A link to a store that is down'), line(LINK, 'line2', 2, '4 4')),
   mark('cut', t('A link that is cut'), line(LINK, 'fault', 2, '4 4')),
@@ -120,7 +120,7 @@ const messages = (): Mark[] => [
   mark('doomed', t('A message that will be lost'), pill('fault', '4 3')),
 ];
 
-const logs = (): Mark[] => [
+const logs = (): LegendMark[] => [
   entry('applied', t('A log entry, committed and applied')),
   entry('committed', t('Committed, but not applied yet')),
   entry('disk', t('On disk, but not committed')),
@@ -128,17 +128,17 @@ const logs = (): Mark[] => [
   entry('compacted', t('Older entries, compacted away')),
 ];
 
-const regions = (): Mark[] => [
+const regions = (): LegendMark[] => [
   mark('thread', t('A Region’s Raft group'), line('M2 6v9h28V6M16 6v9', 'line2', 2)),
   mark(
     'stripe',
     t('Regions that are not open: bold where a store leads'),
-    both(line('M1 5H31M1 17H31', 'line2', 4), line('M1 11H31', 'inv', 4)),
+    layered(line('M1 5H31M1 17H31', 'line2', 4), line('M1 11H31', 'inv', 4)),
   ),
   mark(
     'rate-stripe',
     t('A replica in a closed row: bold if it leads, and green for the requests that it serves'),
-    both(line(LINK, 'inv', 6), line('M1 11H15', 'commit', 6)),
+    layered(line(LINK, 'inv', 6), line('M1 11H15', 'commit', 6)),
   ),
   mark(
     'queue',
@@ -153,13 +153,13 @@ const regions = (): Mark[] => [
   mark(
     'busy',
     t('A store’s processor in the last second: serving, then copying'),
-    both(line('M1 11H27', 'line2', 10), line('M1 11H15', 'inv', 10)),
+    layered(line('M1 11H27', 'line2', 10), line('M1 11H15', 'inv', 10)),
   ),
   mark('heat', t('A hot Region'), box('fault-soft')),
   mark(
     'lock',
     t('A locked key, with the value that waits'),
-    both(
+    layered(
       box('lock-soft', 'lock'),
       line('M12 10h8v6h-8zM13.5 10V8a2.5 2.5 0 0 1 5 0v2', 'lock-text'),
     ),
@@ -192,7 +192,7 @@ const ended = (fill: string, sign: string) =>
     </>,
   );
 
-const timeline = (): Mark[] => [
+const timeline = (): LegendMark[] => [
   mark('write-waiting', t('A write that waits'), bar(null)),
   mark('write-done', t('A write that is done'), ended('commit-text', 'M21 11l2 2.5 4-5')),
   mark('write-failed', t('A write that failed'), ended('fault-text', 'M21 8l6 6m0-6l-6 6')),
@@ -216,7 +216,7 @@ const timeline = (): Mark[] => [
   ),
 ];
 
-export const markGroups = (): MarkGroup[] => [
+export const markGroups = (): LegendGroup[] => [
   { heading: t('Stores'), marks: stores() },
   { heading: t('Links and messages'), marks: messages() },
   { heading: t('Logs'), marks: logs() },

@@ -4,27 +4,27 @@
 import { useEffect, useState, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { Icon } from '../../components/icon.tsx';
-import { JobFrame } from '../job-frame/job-frame.tsx';
-import { markGroups, type Mark } from './legend-marks.tsx';
+import { PanelFrame } from '../job-frame/panel-frame.tsx';
+import { markGroups, type LegendMark } from './legend-marks.tsx';
 import { poll } from '../../clock/timers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 
 const PICTURE = '.bench-picture';
-const LOOK_EVERY_MS = 250;
+const POLL_MS = 250;
 /** Messages come and go within a moment. Their marks stay listed for this long, so that the list does not flicker. */
-const KEPT_MS = 4000;
+const LINGER_MS = 4000;
 
 /** The names of the marks currently drawn. It queries the DOM, so it works for every view and density. */
 function useMarksDrawn(): readonly string[] {
   const [names, setNames] = useState<readonly string[]>([]);
   useEffect(() => {
     const keptUntil = new Map<string, number>();
-    const look = (): void => {
+    const scan = (): void => {
       const now = wallClock.now();
       const seen = new Set<string>();
       for (const element of document.querySelectorAll(`${PICTURE} [data-mark]`)) {
         const name = element.getAttribute('data-mark') ?? '';
-        const until = element.matches('[data-message]') ? now + KEPT_MS : 0;
+        const until = element.matches('[data-message]') ? now + LINGER_MS : 0;
         keptUntil.set(name, Math.max(keptUntil.get(name) ?? 0, until));
         seen.add(name);
       }
@@ -33,8 +33,8 @@ function useMarksDrawn(): readonly string[] {
         .map(([name]) => name);
       setNames((old) => (old.join() === drawn.join() ? old : drawn));
     };
-    look();
-    return poll(LOOK_EVERY_MS, look);
+    scan();
+    return poll(POLL_MS, scan);
   }, []);
   return names;
 }
@@ -60,7 +60,7 @@ export function Legend() {
     .flatMap(({ marks }) => marks)
     .filter(({ names }) => names.some((name) => drawn.includes(name)));
   return (
-    <JobFrame title={t('Legend')}>
+    <PanelFrame title={t('Legend')}>
       <h3 className="small-heading">{t('In the picture now')}</h3>
       {present.length === 0 ? (
         <p className="job-note legend-marks">{t('This picture labels its marks itself.')}</p>
@@ -85,11 +85,11 @@ export function Legend() {
           </section>
         ))}
       </details>
-    </JobFrame>
+    </PanelFrame>
   );
 }
 
-const Sample = ({ mark }: { readonly mark: Mark }) => (
+const Sample = ({ mark }: { readonly mark: LegendMark }) => (
   <>
     <svg className="legend-drawing" viewBox="0 0 32 22" aria-hidden="true">
       {mark.drawing}
@@ -101,12 +101,12 @@ const Sample = ({ mark }: { readonly mark: Mark }) => (
 const STEPS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
 
 /** Lists the marks in the picture. The pointer, a tap or the arrow keys choose one to highlight. */
-function PresentMarks({ marks }: { readonly marks: readonly Mark[] }) {
+function PresentMarks({ marks }: { readonly marks: readonly LegendMark[] }) {
   const [name, point] = useState<string | undefined>();
   const under = useMarkUnderPointer();
   const place = marks.findIndex(({ names }) => names[0] === name);
   const pointed = marks[place];
-  const keyed = (event: KeyboardEvent): void => {
+  const onKeyDown = (event: KeyboardEvent): void => {
     const step = STEPS[event.key];
     if (step === undefined) return;
     event.preventDefault();
@@ -121,7 +121,7 @@ function PresentMarks({ marks }: { readonly marks: readonly Mark[] }) {
         aria-label={t('Marks')}
         tabIndex={0}
         aria-activedescendant={pointed && `mark-${name}`}
-        onKeyDown={keyed}
+        onKeyDown={onKeyDown}
         onBlur={() => point(undefined)}
         onMouseLeave={() => point(undefined)}
       >
@@ -144,7 +144,7 @@ function PresentMarks({ marks }: { readonly marks: readonly Mark[] }) {
   );
 }
 
-function fadeAllBut({ names }: Mark): string {
+function fadeAllBut({ names }: LegendMark): string {
   const own = `:is(${names.map((name) => `[data-mark='${name}']`).join(', ')})`;
   // Untranslated: this is CSS.
   return `${PICTURE} [data-mark]:not(${own}, :has(${own}), ${own} *) { opacity: 0.22; }`;

@@ -17,15 +17,15 @@ import { useLive } from '../../state/cluster/live.ts';
 import {
   setViewer,
   useViewer,
-  type Opened,
-  type Target,
+  type OpenPopup,
+  type Entity,
 } from '../../state/selection/viewer-store.ts';
 import { linkPresets } from './link-presets.ts';
-import { giveFocusBack, pointOf } from '../action-bar/open-menu.ts';
-import { wholeLink } from '../../actions/tool-work.ts';
-import { give } from '../../actions/touch.ts';
+import { restoreFocus, pointOf } from '../action-bar/open-menu.ts';
+import { linkCommand } from '../../actions/tool-commands.ts';
+import { issueAll } from '../../actions/apply-tool.ts';
 
-type LinkTarget = Extract<Target, { type: 'link' }>;
+type LinkTarget = Extract<Entity, { type: 'link' }>;
 
 export function LinkEditor() {
   const opened = useViewer((viewer) => viewer.opened);
@@ -33,7 +33,7 @@ export function LinkEditor() {
   return <OpenEditor opened={opened} target={opened.target} />;
 }
 
-function OpenEditor({ opened, target }: { opened: Opened; target: LinkTarget }) {
+function OpenEditor({ opened, target }: { opened: OpenPopup; target: LinkTarget }) {
   const close = () => setViewer({ opened: null });
   const title = t('Link {from} to {to}', { from: nodeName(target.from), to: nodeName(target.to) });
   return (
@@ -49,7 +49,7 @@ function OpenEditor({ opened, target }: { opened: Opened; target: LinkTarget }) 
           collisionPadding={8}
           onCloseAutoFocus={(event) => {
             event.preventDefault();
-            giveFocusBack();
+            restoreFocus();
           }}
         >
           <Editor target={target} onDone={close} />
@@ -69,8 +69,8 @@ function Editor({ target, onDone }: { target: LinkTarget; onDone: () => void }) 
   );
   const [usual] = useState(() => newLink(world, from, to));
   const commands = [
-    wholeLink({ ...link, from, to }),
-    ...(both ? [wholeLink({ ...link, from: to, to: from })] : []),
+    linkCommand({ ...link, from, to }),
+    ...(both ? [linkCommand({ ...link, from: to, to: from })] : []),
   ];
   const set = (change: Partial<LinkProperties>) => setLink((old) => ({ ...old, ...change }));
   return (
@@ -100,7 +100,7 @@ function Editor({ target, onDone }: { target: LinkTarget; onDone: () => void }) 
           </button>
         ))}
       </div>
-      <Quality
+      <SliderField
         name={t('Latency')}
         unit="ms"
         most={1000}
@@ -110,7 +110,7 @@ function Editor({ target, onDone }: { target: LinkTarget; onDone: () => void }) 
           set({ latency: ms * 1000, jitter: Math.min(link.jitter, (ms - 1) * 1000) })
         }
       />
-      <Quality
+      <SliderField
         name={t('Jitter, up or down')}
         unit="ms"
         value={link.jitter / 1000}
@@ -119,7 +119,7 @@ function Editor({ target, onDone }: { target: LinkTarget; onDone: () => void }) 
         onChange={(ms) => set({ jitter: ms * 1000 })}
       />
       {shares().map(({ name, of }) => (
-        <Quality
+        <SliderField
           key={of}
           name={name}
           unit="%"
@@ -140,7 +140,7 @@ function Editor({ target, onDone }: { target: LinkTarget; onDone: () => void }) 
           look="small primary"
           icon="check"
           onClick={() => {
-            give(live, commands);
+            issueAll(live, commands);
             onDone();
           }}
         >
@@ -158,7 +158,7 @@ const shares = () =>
     { name: t('Reordered'), of: 'reorderPerMillion' },
   ] as const;
 
-interface QualityProps {
+interface SliderFieldProps {
   readonly name: string;
   readonly unit: string;
   readonly value: number;
@@ -170,13 +170,13 @@ interface QualityProps {
 }
 
 /** A slider with a number input beside it. */
-function Quality({ name, unit, value, least, most, parts = 1, onChange }: QualityProps) {
-  const within = (number: number) =>
+function SliderField({ name, unit, value, least, most, parts = 1, onChange }: SliderFieldProps) {
+  const clamp = (number: number) =>
     Math.min(Math.max(Math.round(number * parts) / parts, least), Math.max(least, most));
-  const shown = within(value);
+  const shown = clamp(value);
   const type = (text: string) => {
     const typed = Number(text);
-    if (text !== '' && Number.isFinite(typed)) onChange(within(typed));
+    if (text !== '' && Number.isFinite(typed)) onChange(clamp(typed));
   };
   return (
     <div className="quality">

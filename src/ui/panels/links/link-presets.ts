@@ -7,13 +7,13 @@ import type { LinkProperties } from '../../../sim/network.ts';
 /** Takes latency and jitter in milliseconds, and the percentages of messages lost, duplicated and reordered. */
 const quality = (
   [latency, jitter]: readonly [number, number],
-  [lost, doubled, overtaken]: readonly [number, number, number] = [0, 0, 0],
+  [lost, duplicated, reordered]: readonly [number, number, number] = [0, 0, 0],
 ): LinkProperties => ({
   latency: latency * 1000,
   jitter: jitter * 1000,
   lossPerMillion: lost * 10_000,
-  duplicatePerMillion: doubled * 10_000,
-  reorderPerMillion: overtaken * 10_000,
+  duplicatePerMillion: duplicated * 10_000,
+  reorderPerMillion: reordered * 10_000,
 });
 
 export const linkPresets = () => [

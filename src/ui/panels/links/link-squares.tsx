@@ -12,7 +12,7 @@ import {
 import { t } from '../../../language/translate.ts';
 import { linkSquares, type LinkSquare } from '../../../projections/topics/network/link.ts';
 import { isPdGroup, pdMembers } from '../../../projections/topics/cluster/pd-group.ts';
-import { storesOf } from '../../../projections/topics/cluster/questions.ts';
+import { storesOf } from '../../../projections/topics/cluster/selectors.ts';
 import { nameIn } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { squareName, squareWords } from '../../../projections/topics/network/square-words.ts';
@@ -23,7 +23,7 @@ import { useDrag } from '../../components/use-drag.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import { openAt } from '../action-bar/open-menu.ts';
-import { choose, give } from '../../actions/touch.ts';
+import { clickEntity, issueAll } from '../../actions/apply-tool.ts';
 
 const squaresOf = (world: World, now: Micros) => {
   const stores = [...storesOf(world), ...(isPdGroup(world) ? pdMembers(world) : [])];
@@ -46,9 +46,9 @@ export const LinkSquares = memo(function LinkSquares() {
       (selection.both === true && selection.from === to && selection.to === from));
   const chosen = rows.flat().find(isSelected) ?? stop;
   const press = ({ from, to }: LinkSquare, both: boolean): void =>
-    choose(live, { type: 'link', from, to, both }, both);
+    clickEntity(live, { type: 'link', from, to, both }, both);
   const move = (event: KeyboardEvent) => {
-    const next = neighbour(place, event.key, stores.length);
+    const next = neighbor(place, event.key, stores.length);
     if (next === null) return;
     event.preventDefault();
     event.stopPropagation();
@@ -128,7 +128,7 @@ function firstOpen(rows: readonly (readonly LinkSquare[])[]): readonly [number, 
 }
 
 /** The next square in an arrow key's direction, skipping the diagonal. Null at the edge, or for any other key. */
-function neighbour(
+function neighbor(
   [row, column]: readonly [number, number],
   key: string,
   size: number,
@@ -177,7 +177,7 @@ function useDragToCut(squares: readonly LinkSquare[]): DragToCut {
     onRelease() {
       const open = [...crossed.current.values()].filter(({ state }) => state !== 'cut');
       const cuts = open.map(({ from, to }) => ({ type: 'cut', from, to }) as const);
-      if (wasDrag()) give(live, cuts);
+      if (wasDrag()) issueAll(live, cuts);
     },
     onEnd: () => setMarked(new Set()),
   });
@@ -204,7 +204,7 @@ function Square(props: SquareProps) {
   if (state === 'self') return <span role="gridcell" className="link-self" aria-label={name} />;
   const way = wayOf(square);
   // Untranslated: this is a CSS value.
-  const ground = `color-mix(in srgb, var(--replication) ${Math.min(12, rate / 8)}%, var(--replication-soft))`;
+  const background = `color-mix(in srgb, var(--replication) ${Math.min(12, rate / 8)}%, var(--replication-soft))`;
   return (
     <button
       type="button"
@@ -221,7 +221,7 @@ function Square(props: SquareProps) {
       aria-selected={isSelected}
       aria-label={name}
       tabIndex={isStop ? 0 : -1}
-      style={state === 'open' ? { background: ground } : undefined}
+      style={state === 'open' ? { background } : undefined}
       onFocus={onPlace}
       onPointerDown={drag.begin}
       onClick={(event) => {

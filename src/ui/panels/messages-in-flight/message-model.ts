@@ -2,14 +2,14 @@
 
 import { t } from '../../../language/translate.ts';
 import { isBackground, isHeartbeat } from '../../../projections/topics/network/message-kind.ts';
-import type { Flight, Loss } from '../../../projections/state/messages.ts';
+import type { Flight, LostMessage } from '../../../projections/state/messages.ts';
 import { rpcName } from '../../../projections/topics/network/rpc-name.ts';
 import { lossWords } from '../../../projections/topics/network/loss-words.ts';
 import { clock, nodeName } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { messageLabel } from '../../../projections/topics/network/message-label.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { fateLine } from '../../drawing/message-words.ts';
+import { deliveryLine } from '../../drawing/message-words.ts';
 
 export interface MessageRow {
   readonly id: string;
@@ -21,12 +21,12 @@ export interface MessageRow {
   /** `entries 7 to 9`. */
   readonly label: string;
   /** `arrives in 19 ms`, `held since 3.120`, `lost at 3.120: it was dropped on purpose`. */
-  readonly fate: string;
+  readonly status: string;
 }
 
 /** The maximum numbers of rows for in-flight and lost messages. */
-const MOST = 40;
-const MOST_LOST = 6;
+const FLIGHTS_MAX = 40;
+const LOSSES_MAX = 6;
 
 export function messageList(world: World, now: Micros) {
   const flights = world.flights.filter((flight) => flight.sentAt <= now);
@@ -37,9 +37,9 @@ export function messageList(world: World, now: Micros) {
     .toSorted((a, b) => rank(a) - rank(b) || endOf(a) - endOf(b));
   const lost = world.losses
     .filter((loss) => loss.at <= now)
-    .slice(-MOST_LOST)
+    .slice(-LOSSES_MAX)
     .toReversed();
-  const shown = [...held, ...flying].slice(0, MOST);
+  const shown = [...held, ...flying].slice(0, FLIGHTS_MAX);
   return {
     rows: [...shown.map((flight) => flightRow(flight, now)), ...lost.map(lossRow)],
     /** The number of in-flight messages that did not fit in the list. */
@@ -55,19 +55,19 @@ function flightRow(flight: Flight, now: Micros): MessageRow {
     ...about(flight),
     id: flight.id,
     state: heldAt !== null ? 'held' : doomed !== null ? 'doomed' : 'flying',
-    fate:
+    status:
       heldAt !== null
         ? t('held since {time}', { time: clock(heldAt) })
-        : fateLine(flight, now).text,
+        : deliveryLine(flight, now).text,
   };
 }
 
-function lossRow({ flight, at, reason }: Loss): MessageRow {
+function lossRow({ flight, at, reason }: LostMessage): MessageRow {
   return {
     ...about(flight),
     id: flight.id,
     state: 'lost',
-    fate: t('lost at {time}: {reason}', { time: clock(at), reason: lossWords(flight, reason) }),
+    status: t('lost at {time}: {reason}', { time: clock(at), reason: lossWords(flight, reason) }),
   };
 }
 

@@ -2,14 +2,14 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { actionById } from '../../actions/table/table.ts';
-import type { Notice } from '../../platform/notices.ts';
+import { actionById } from '../../actions/table/action-table.ts';
+import type { PageNotice } from '../../platform/notices.ts';
 import { useLive } from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { usePanels } from '../../state/selection/panels.ts';
 import { usePinned, useView } from '../../state/view/use-view.ts';
-import { useHandLine } from '../action-bar/hand-line.ts';
+import { useToolPrompt } from '../action-bar/tool-prompt.ts';
 import { PictureNotices } from './picture-notices.tsx';
 
 export function BenchNotices(): ReactNode {
@@ -22,9 +22,9 @@ export function BenchNotices(): ReactNode {
   return <PictureNotices first={useToolNotice()} room={hasMargin ? 'floats' : undefined} />;
 }
 
-function useToolNotice(): Notice | null {
+function useToolNotice(): PageNotice | null {
   const live = useLive();
-  const text = useHandLine();
+  const text = useToolPrompt();
   const isKept = useViewer(({ toolKept }) => toolKept);
   if (text === null) return null;
   const doing = (id: string) => () => actionById(live, id)?.run(live);

@@ -1,19 +1,19 @@
 // Closes a transient notice when the user issues their next command. It watches the journal, so it works whether the
 // command came from a button, the palette or `window.lab`.
 
-import { isVisitorsCommand } from '../../../sim/command.ts';
+import { isUserIssuable } from '../../../sim/command.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
-import { closeNotice, passingNotice } from '../../platform/notices.ts';
+import { closeNotice, transientNotice } from '../../platform/notices.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { voiceAt } from '../../state/lesson/scene-voice.ts';
+import { perspectiveAt } from '../../state/lesson/scene-perspective.ts';
 
 const beginsAction = ({ at, event, mark }: JournalRecord): boolean =>
   event.type === 'command/given' &&
-  isVisitorsCommand(event.command) &&
+  isUserIssuable(event.command) &&
   !mark?.continues &&
   !mark?.isOpening &&
-  voiceAt(useScene.getState(), at).actor === 'you';
+  perspectiveAt(useScene.getState(), at).actor === 'you';
 
 /** Returns a function that stops watching. */
 export function closeOutdated({ session }: Live): () => void {
@@ -22,7 +22,7 @@ export function closeOutdated({ session }: Live): () => void {
   let shared = 0;
   const leaveCluster = (): void => {
     shared = 0;
-    if (isListening && passingNotice()?.isAboutCluster) closeNotice();
+    if (isListening && transientNotice()?.isAboutCluster) closeNotice();
   };
   const stop = session.onRecords({
     reset: leaveCluster,

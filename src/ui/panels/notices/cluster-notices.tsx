@@ -10,9 +10,9 @@ import { longName, nodeNames } from '../../../projections/state/format.ts';
 import { isRecovering } from '../../../projections/state/recovery.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { storeNode } from '../../../tikv/ids.ts';
-import { saveHistory } from '../../actions/say-done.ts';
+import { saveHistory } from '../../actions/report-and-save.ts';
 import { act } from '../../actions/tools.ts';
-import { later } from '../../components/later.ts';
+import { lazily } from '../../components/lazy-component.ts';
 import { isEmbedded, useRoute } from '../../navigation/navigate.ts';
 import { isOnBench } from '../../navigation/route.ts';
 import { copyText } from '../../platform/clipboard.ts';
@@ -22,13 +22,13 @@ import { REFUSED, setViewer } from '../../state/selection/viewer-store.ts';
 import { useLiveModel, useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
 import { useInScene, useScene } from '../../state/lesson/scene-store.ts';
 import { recoveryWithout } from '../../actions/lost-majority.ts';
-import { Lasting } from './lasting.ts';
+import { PersistentNotice } from './persistent-notice.ts';
 import { sessionWords } from './session-words.ts';
 import { isAboutStorage, type StorageNotice } from './storage-words.ts';
-import { tellInNotice, Loading } from '../../components/loading.tsx';
+import { reportInNotice, Loading } from '../../components/loading.tsx';
 import { mayAdvise } from '../../../projections/topics/wording/advice.ts';
 
-const PlaygroundNotices = later(() => import('./playground-notices.tsx'), 'PlaygroundNotices');
+const PlaygroundNotices = lazily(() => import('./playground-notices.tsx'), 'PlaygroundNotices');
 
 /** If several notices appear at once, the bar shows the last, so the most urgent ones come last. */
 export function ClusterNotices() {
@@ -36,19 +36,19 @@ export function ClusterNotices() {
   const isInScene = useInScene();
   const isBench = useRoute(isOnBench);
   // How the cluster is stored is of no interest to an audience.
-  const isOnWall = useRoute(({ present }) => present === true);
+  const isPresenting = useRoute(({ present }) => present === true);
   // The storage-lost notice is more detailed, and offers to save the file.
   const isLossShown = notices.some(({ kind }) => kind === 'storage-lost');
   // Nobody expects a figure embedded in another page to survive a reload.
-  const expectsStorage = playground === null && !isOnWall && !isEmbedded();
+  const expectsStorage = playground === null && !isPresenting && !isEmbedded();
   // Lessons break safety checks on purpose, in the edition that they were written for.
   const isLessonsEdition = useScene(({ scene }) => scene !== null && editionOf(scene) === edition);
   const lacks = violations.length > 0 && !isLessonsEdition ? editionWords(edition) : null;
   return (
     <>
-      {!isInScene && !isOnWall && !isBench && <PowerCut />}
+      {!isInScene && !isPresenting && !isBench && <PowerCut />}
       {storage.kind === 'memory' && expectsStorage && !isLossShown && (
-        <Lasting
+        <PersistentNotice
           topic="memory"
           head={t('This cluster is only in memory.')}
           text={t('Everything works, but a reload starts over.')}
@@ -57,7 +57,7 @@ export function ClusterNotices() {
         />
       )}
       {lacks !== null && (
-        <Lasting
+        <PersistentNotice
           // Untranslated: a topic is an id.
           topic={`edition ${cluster?.id}`}
           head={t(
@@ -68,7 +68,7 @@ export function ClusterNotices() {
         />
       )}
       {!isInScene && <Recovery />}
-      <Loading failed={tellInNotice}>
+      <Loading failed={reportInNotice}>
         {playground !== null && <PlaygroundNotices playground={playground} />}
       </Loading>
       {notices.map(
@@ -119,7 +119,7 @@ function Replays() {
     ),
     run: () => session.skipRerun(),
   };
-  const ways = {
+  const buttonFor = {
     own: skip,
     opened: { label: t('Cancel'), run: skip.run },
     trial: { label: t('Act without trying'), run: skip.run },
@@ -127,7 +127,7 @@ function Replays() {
   return (
     <>
       {phase.name === 'rerunning' && (
-        <Lasting
+        <PersistentNotice
           topic="replay"
           {...waiting}
           text={
@@ -136,11 +136,11 @@ function Replays() {
               : t('Replaying the history.')
           }
           progress={{ ...phase, label: t('Replayed') }}
-          buttons={[ways[phase.whose]]}
+          buttons={[buttonFor[phase.whose]]}
         />
       )}
       {filling !== null && (
-        <Lasting
+        <PersistentNotice
           topic="filling"
           {...waiting}
           text={t('Writing this history’s disks.')}
@@ -148,7 +148,7 @@ function Replays() {
         />
       )}
       {linking !== null && (
-        <Lasting
+        <PersistentNotice
           topic="linking"
           {...waiting}
           text={linking.comparing ? t('Comparing two histories.') : t('Making a link.')}
@@ -167,7 +167,7 @@ function Offline() {
   const { gone, works } = useOffline();
   if (!gone || works === 'always') return null;
   return (
-    <Lasting
+    <PersistentNotice
       topic="offline"
       head={t('There is no network.')}
       text={t(
@@ -188,7 +188,7 @@ function Recovery() {
   if (recovery === null) return null;
   if (recovery === 'running')
     return (
-      <Lasting
+      <PersistentNotice
         topic="recovering"
         icon="heal"
         head={t('PD is recovering the cluster.')}
@@ -202,7 +202,7 @@ function Recovery() {
   const stores = nodeNames(recovery.stores.map(storeNode));
   const recover = (): void => setViewer({ recovery });
   return (
-    <Lasting
+    <PersistentNotice
       // Untranslated: a topic is an id.
       topic={`lost ${cluster?.id} ${recovery.stores.join()}`}
       {...REFUSED}
@@ -234,7 +234,7 @@ function SessionNotice({ notice }: { readonly notice: Exclude<Notice, StorageNot
     buttons.push({ label: t('Copy report'), keepsNotice: true, run });
   }
   return (
-    <Lasting
+    <PersistentNotice
       // Untranslated: a topic is an id.
       topic={`session ${notice.id}`}
       {...(!HARMLESS.includes(notice.kind) && REFUSED)}

@@ -4,41 +4,43 @@
 import { useEffect, useLayoutEffect, type ReactNode } from 'react';
 import { create } from 'zustand';
 import { t } from '../../../language/translate.ts';
-import { later } from '../../components/later.ts';
+import { lazily } from '../../components/lazy-component.ts';
 import { useNavigation } from '../../navigation/navigate.ts';
-import { kindOf } from '../../navigation/route.ts';
-import { closeNotice, useNotices, type Notice } from '../../platform/notices.ts';
+import { routeKindOf } from '../../navigation/route.ts';
+import { closeNotice, useNotices, type PageNotice } from '../../platform/notices.ts';
 import { NoticeView } from './notice-view.tsx';
 import { Loading } from '../../components/loading.tsx';
 
-const NoticeList = later(() => import('./notice-list.tsx'), 'NoticeList');
+const NoticeList = lazily(() => import('./notice-list.tsx'), 'NoticeList');
 
 /** The number of mounted screens that position the bar themselves. */
-const usePlaces = create(() => ({ count: 0 }));
+const useBarSlots = create(() => ({ count: 0 }));
 
-export function useOwnPlace(): void {
+export function useOwnNoticeBar(): void {
   useLayoutEffect(() => {
-    usePlaces.setState(({ count }) => ({ count: count + 1 }));
-    return () => usePlaces.setState(({ count }) => ({ count: count - 1 }));
+    useBarSlots.setState(({ count }) => ({ count: count + 1 }));
+    return () => useBarSlots.setState(({ count }) => ({ count: count - 1 }));
   }, []);
 }
 
 /** The button that lists the persistent notices, unless the bar is showing the only one. */
-function OtherNotices({ shown }: { readonly shown: Notice | undefined }) {
-  const lasting = useNotices(({ notices }) => notices).filter(({ topic }) => topic !== undefined);
-  if (lasting.every(({ topic }) => topic === shown?.topic)) return null;
+function OtherNotices({ shown }: { readonly shown: PageNotice | undefined }) {
+  const persistent = useNotices(({ notices }) => notices).filter(
+    ({ topic }) => topic !== undefined,
+  );
+  if (persistent.every(({ topic }) => topic === shown?.topic)) return null;
   return (
     <Loading isSmall>
-      <NoticeList notices={lasting} />
+      <NoticeList notices={persistent} />
     </Loading>
   );
 }
 
-export const useNewestNotice = (): Notice | undefined =>
+export const useNewestNotice = (): PageNotice | undefined =>
   useNotices(({ notices }) => notices.at(-1));
 
 interface BarProps {
-  readonly notice: Notice | undefined;
+  readonly notice: PageNotice | undefined;
   readonly room?: 'kept' | 'floats' | undefined;
   readonly children?: ReactNode;
 }
@@ -60,7 +62,8 @@ export const NoticeBar = ({ notice, room, children }: BarProps) => (
 /** A notice about a cluster, lesson or page makes no sense on another kind of screen. */
 const closeOnLeaving = (): (() => void) =>
   useNavigation.subscribe(({ route, visit }, before) => {
-    const staysInCluster = kindOf(route) === 'cluster' && kindOf(before.route) === 'cluster';
+    const staysInCluster =
+      routeKindOf(route) === 'cluster' && routeKindOf(before.route) === 'cluster';
     if (visit !== before.visit && !staysInCluster) closeNotice();
   });
 
@@ -68,5 +71,5 @@ const closeOnLeaving = (): (() => void) =>
 export function PageNotices() {
   const notice = useNewestNotice();
   useEffect(closeOnLeaving, []);
-  return usePlaces(({ count }) => count > 0) ? null : <NoticeBar notice={notice} />;
+  return useBarSlots(({ count }) => count > 0) ? null : <NoticeBar notice={notice} />;
 }

@@ -4,10 +4,10 @@ import { Popover } from 'radix-ui';
 import { t } from '../../../language/translate.ts';
 import { Icon } from '../../components/icon.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
-import type { Notice } from '../../platform/notices.ts';
+import type { PageNotice } from '../../platform/notices.ts';
 import { NoticeView } from './notice-view.tsx';
 
-export function NoticeList({ notices }: { readonly notices: readonly Notice[] }) {
+export function NoticeList({ notices }: { readonly notices: readonly PageNotice[] }) {
   const count = notices.length;
   const label = t('{count, plural, one {# notice} other {# notices}}', { count });
   const { phone } = useScreenKind();

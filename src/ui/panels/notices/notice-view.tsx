@@ -8,11 +8,11 @@ import { CloseButton } from '../../components/close-button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Ticked } from '../../components/ticked.tsx';
 import { withCommandKey } from '../../navigation/keys.ts';
-import { closeNotice, type Notice, type NoticeButton } from '../../platform/notices.ts';
+import { closeNotice, type PageNotice, type NoticeButton } from '../../platform/notices.ts';
 
 interface Props {
   /** Without a notice, only the live region is rendered, because it must exist before its first announcement. */
-  readonly notice: Notice | undefined;
+  readonly notice: PageNotice | undefined;
   readonly isLive: boolean;
   /** Rendered after the buttons. */
   readonly children?: ReactNode;
@@ -69,7 +69,7 @@ export function NoticeView({ notice, isLive, children }: Props) {
 }
 
 /** The numbers are outside the live region, because they change too often to announce. */
-const Progress = ({ done, of, label }: NonNullable<Notice['progress']>) => (
+const Progress = ({ done, of, label }: NonNullable<PageNotice['progress']>) => (
   <div className="notice-progress">
     <progress max={of || 1} value={of === 0 ? 1 : done} aria-label={label} />
     {t('{done} of {of}\u00a0s', { done: shortClock(done), of: shortClock(of) })}

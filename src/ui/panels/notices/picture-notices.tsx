@@ -1,19 +1,19 @@
 // Renders the notice bar for a screen that shows a cluster, including the notice for viewing the past.
 
 import type { ReactNode } from 'react';
-import { useNotices, type Notice } from '../../platform/notices.ts';
-import { NoticeBar, useNewestNotice, useOwnPlace } from './notice-bar.tsx';
+import { useNotices, type PageNotice } from '../../platform/notices.ts';
+import { NoticeBar, useNewestNotice, useOwnNoticeBar } from './notice-bar.tsx';
 import { usePastOr } from './use-past.tsx';
 
 interface Props {
   /** A notice that takes priority over all others. */
-  readonly first?: Notice | null;
+  readonly first?: PageNotice | null;
   /** How to keep the picture from jumping when a notice appears: reserve a row, or float over the picture's edge. */
   readonly room?: 'kept' | 'floats' | undefined;
 }
 
 export function PictureNotices({ first = null, room }: Props): ReactNode {
-  useOwnPlace();
+  useOwnNoticeBar();
   const { notice, more } = usePastOr(useNewestNotice());
   // A persistent notice would cover part of the picture indefinitely, so it gets its own row.
   const isLasting = useNotices(({ notices }) => notices.some(({ topic }) => topic !== undefined));

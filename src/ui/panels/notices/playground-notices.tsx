@@ -4,13 +4,13 @@
 import {
   isCatchingUp,
   pauseWarning,
-  type Following,
+  type PlaygroundConnection,
 } from '../../../browser/protocol/session-types.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { toggleTime } from '../../actions/playground.ts';
-import { saveRun } from '../../actions/say-done.ts';
+import { saveRun } from '../../actions/report-and-save.ts';
 import { useIsPast, useSession, useSessionState } from '../../state/cluster/live.ts';
-import { Lasting } from './lasting.ts';
+import { PersistentNotice } from './persistent-notice.ts';
 
 const LEFT = {
   private: () => ({
@@ -29,7 +29,7 @@ const LEFT = {
   }),
 } as const;
 
-export function PlaygroundNotices({ playground }: { readonly playground: Following }) {
+export function PlaygroundNotices({ playground }: { readonly playground: PlaygroundConnection }) {
   const session = useSession();
   const { link, isClosed } = playground;
   if (link === 'connecting' || link === 'absent') return null;
@@ -37,7 +37,7 @@ export function PlaygroundNotices({ playground }: { readonly playground: Followi
   const why = link === 'following' ? 'ended' : link;
   const rejoin = link === 'private' ? t('Back to the playground') : t('Connect again');
   return (
-    <Lasting
+    <PersistentNotice
       topic={`playground-${why}`}
       {...LEFT[why]()}
       cannotClose
@@ -49,7 +49,7 @@ export function PlaygroundNotices({ playground }: { readonly playground: Followi
   );
 }
 
-function WhileFollowing(following: Following) {
+function WhileFollowing(following: PlaygroundConnection) {
   const { paused, behind, mayCommand, rolledOver } = following;
   const session = useSession();
   const { playing } = useSessionState();
@@ -58,7 +58,7 @@ function WhileFollowing(following: Following) {
   return (
     <>
       {!mayCommand && (
-        <Lasting
+        <PersistentNotice
           topic="playground-watches"
           icon="eye"
           head={t('This tab can only watch.')}
@@ -68,7 +68,7 @@ function WhileFollowing(following: Following) {
         />
       )}
       {rolledOver !== null && (
-        <Lasting
+        <PersistentNotice
           topic="playground-segment"
           head={t('The playground’s recording was full, so a new segment began.')}
           text={paragraph([
@@ -85,7 +85,7 @@ function WhileFollowing(following: Following) {
         />
       )}
       {paused && (
-        <Lasting
+        <PersistentNotice
           topic="playground-paused"
           icon="pause"
           head={t('The playground is paused.')}
@@ -95,7 +95,7 @@ function WhileFollowing(following: Following) {
         />
       )}
       {!paused && !playing && !isPast && (
-        <Lasting
+        <PersistentNotice
           topic="playground-held"
           icon="pause"
           head={t('This tab is holding still.')}
@@ -105,7 +105,7 @@ function WhileFollowing(following: Following) {
         />
       )}
       {playing && !isPast && isCatchingUp(following) && (
-        <Lasting
+        <PersistentNotice
           topic="playground-behind"
           icon="slow"
           head={t('This tab is {behind}\u00a0s behind the cluster.', { behind })}

@@ -1,13 +1,13 @@
 // The text of the session's notices, such as for a crashed node or lost disks.
 
-import type { NewHistory, Notice } from '../../../browser/protocol/session-types.ts';
+import type { NewHistoryReason, Notice } from '../../../browser/protocol/session-types.ts';
 import { divergenceWords } from '../../../lab/recording/divergence-words.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { listed, longName } from '../../../projections/state/format.ts';
-import type { StorageNotice, Words } from './storage-words.ts';
+import type { StorageNotice, NoticeText } from './storage-words.ts';
 import { advice } from '../../../projections/topics/wording/advice.ts';
 
-const NEW_HISTORY: Record<NewHistory, () => string> = {
+const NEW_HISTORY: Record<NewHistoryReason, () => string> = {
   'other-build': () =>
     t('Another version of Loom recorded the old history, and this one replays it differently.'),
   'disks-differ': () => t('Replaying the old history did not give the data that is on the disks.'),
@@ -15,7 +15,7 @@ const NEW_HISTORY: Record<NewHistory, () => string> = {
   skipped: () => t('You skipped the replay.'),
 };
 
-function lostWords({ nodes, data }: Extract<Notice, { kind: 'disks-lost' }>): Words {
+function lostWords({ nodes, data }: Extract<Notice, { kind: 'disks-lost' }>): NoticeText {
   if (data === 'none')
     return {
       head: t('All disks of this cluster are gone.'),
@@ -35,7 +35,7 @@ function lostWords({ nodes, data }: Extract<Notice, { kind: 'disks-lost' }>): Wo
   };
 }
 
-export function sessionWords(notice: Exclude<Notice, StorageNotice>): Words {
+export function sessionWords(notice: Exclude<Notice, StorageNotice>): NoticeText {
   switch (notice.kind) {
     case 'node-died':
       return {

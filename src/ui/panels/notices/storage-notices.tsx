@@ -3,7 +3,7 @@
 
 import { useSyncExternalStore, type ReactNode } from 'react';
 import type { Session } from '../../../browser/protocol/session-types.ts';
-import { gaveWayWords, isAllStored } from '../../../browser/protocol/storage-advice.ts';
+import { upgradeWords, isAllStored } from '../../../browser/protocol/storage-advice.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { saveRecording } from '../../actions/cluster-files.ts';
 import { reloadPage } from '../../navigation/navigate.ts';
@@ -11,7 +11,7 @@ import type { NoticeButton } from '../../platform/notices.ts';
 import { useUpdates } from '../../platform/updates.ts';
 import { useInScene } from '../../state/lesson/scene-store.ts';
 import { REFUSED } from '../../state/selection/viewer-store.ts';
-import { Lasting } from './lasting.ts';
+import { PersistentNotice } from './persistent-notice.ts';
 import { isAboutStorage, saveFirstWords, storageWords, waitingWords } from './storage-words.ts';
 
 export function StorageNotices({ session }: { readonly session: Session }): ReactNode {
@@ -30,7 +30,7 @@ export function StorageNotices({ session }: { readonly session: Session }): Reac
   return (
     <>
       {updated && (
-        <Lasting
+        <PersistentNotice
           topic="updated"
           head={t('Loom was updated.')}
           text={paragraph([
@@ -42,10 +42,10 @@ export function StorageNotices({ session }: { readonly session: Session }): Reac
         />
       )}
       {isInScene && phase.name === 'newer' && phase.gaveWay && (
-        <Lasting topic="gave-way" text={gaveWayWords()} />
+        <PersistentNotice topic="gave-way" text={upgradeWords()} />
       )}
       {notices.filter(isAboutStorage).map((notice) => (
-        <Lasting
+        <PersistentNotice
           key={notice.id}
           // Untranslated: a topic is an id.
           topic={`storage ${notice.id}`}
@@ -57,7 +57,7 @@ export function StorageNotices({ session }: { readonly session: Session }): Reac
         />
       ))}
       {waitingFor !== null && (
-        <Lasting
+        <PersistentNotice
           topic="waiting"
           icon="slow"
           tone="replication"

@@ -2,11 +2,11 @@
 
 import { WHOLE_STORAGE } from '../../../browser/protocol/database-requests.ts';
 import type { Notice, SessionState } from '../../../browser/protocol/session-types.ts';
-import { roomAdvice } from '../../../browser/protocol/storage-advice.ts';
+import { freeSpaceAdvice } from '../../../browser/protocol/storage-advice.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { longName } from '../../../projections/state/format.ts';
 
-export interface Words {
+export interface NoticeText {
   readonly head: string;
   readonly text: string;
 }
@@ -26,7 +26,7 @@ export const waitingWords = (name: string): string =>
     ? t('Loom is waiting for the browser’s storage.')
     : t('Loom is waiting for its database {name}.', { name });
 
-function lossWords({ cluster }: Extract<Notice, { kind: 'storage-lost' }>): Words {
+function lossWords({ cluster }: Extract<Notice, { kind: 'storage-lost' }>): NoticeText {
   if (cluster === 'memory')
     return {
       head: t('Loom lost its databases, so your cluster is now only in memory.'),
@@ -46,21 +46,21 @@ function lossWords({ cluster }: Extract<Notice, { kind: 'storage-lost' }>): Word
   }
 }
 
-export function storageWords(notice: StorageNotice, state: SessionState): Words {
+export function storageWords(notice: StorageNotice, state: SessionState): NoticeText {
   switch (notice.kind) {
     case 'storage-full':
       return {
         head: t('The browser’s storage is full.'),
         text: paragraph([
           t('{node} reports a full disk, as a real one would.', { node: longName(notice.node) }),
-          roomAdvice(state),
+          freeSpaceAdvice(state),
         ]),
       };
     case 'nothing-stored':
       return notice.full
         ? {
             head: t('The browser’s storage is full, so the cluster is waiting.'),
-            text: roomAdvice(state),
+            text: freeSpaceAdvice(state),
           }
         : {
             head: t('The browser does not save any data, so the cluster is waiting.'),

@@ -4,20 +4,20 @@ import { useMemo, useSyncExternalStore, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { isFollowing } from '../../actions/playground.ts';
 import { Button } from '../../components/button.tsx';
-import { noticesNow, type Notice, type NoticeButton } from '../../platform/notices.ts';
+import { noticesNow, type PageNotice, type NoticeButton } from '../../platform/notices.ts';
 import { useWhyMarks } from '../../state/selection/why-marks.ts';
 import { useLive, useReplayedStory } from '../../state/cluster/live.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 
-interface Shown {
-  readonly notice: Notice | undefined;
+interface BarContent {
+  readonly notice: PageNotice | undefined;
   /** Rendered after the notice's own buttons. */
   readonly more: ReactNode;
 }
 
 /** The notice about the past takes over the bar. A later notice replaces it, but keeps Back to now beside it. */
-export function usePastOr(newest: Notice | undefined): Shown {
+export function usePastOr(newest: PageNotice | undefined): BarContent {
   const { session, source } = useLive();
   const isReplaying = useSyncExternalStore(source.subscribe, () => source.looking?.replaying);
   const story = useReplayedStory();
@@ -34,7 +34,7 @@ export function usePastOr(newest: Notice | undefined): Shown {
   if (!isPast || (isWin && phone)) return { notice: newest, more: null };
   const label = t('Back to now');
   const run = (): void => source.lookBack.backToNow();
-  const isSame = (old: Notice): boolean =>
+  const isSame = (old: PageNotice): boolean =>
     old === newest || (old.topic !== undefined && old.topic === newest?.topic);
   if (newest !== undefined && !older.notices.some(isSame)) {
     const more = (

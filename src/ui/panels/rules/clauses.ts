@@ -1,15 +1,15 @@
 // Groups the pieces of an expression into nested clauses, so that a long line wraps at the operator with the lowest
 // precedence first.
 
-import type { Piece } from '../../../projections/topics/rules/rule-code.ts';
+import type { CodePiece } from '../../../projections/topics/rules/rule-code.ts';
 
-export type Clause = Piece | Clause[];
+export type Clause = CodePiece | Clause[];
 
 /** A line may break after these operators. They are listed from the lowest precedence to the highest. */
 const BREAKS = [/^[?:,]\s*$/, /^(?:\|\||\?\?)/, /^&&/, /^(?:[<>=]|!=)/, /^[-+*/%]\s/];
 
 /** How tightly each piece binds to the next one. Operators inside parentheses bind more tightly than any outside. */
-function strengthsOf(pieces: readonly Piece[]): number[] {
+function strengthsOf(pieces: readonly CodePiece[]): number[] {
   let depth = 0;
   return pieces.slice(0, -1).map(({ text }) => {
     depth += text === '(' ? 1 : text === ')' ? -1 : 0;
@@ -18,7 +18,7 @@ function strengthsOf(pieces: readonly Piece[]): number[] {
   });
 }
 
-export function clausesOf(pieces: readonly Piece[]): Clause[] {
+export function clausesOf(pieces: readonly CodePiece[]): Clause[] {
   const strengths = strengthsOf(pieces);
   const weakest = Math.min(...strengths);
   if (weakest === Infinity) return [...pieces];

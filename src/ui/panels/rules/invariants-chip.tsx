@@ -4,15 +4,15 @@
 import { useEffect, useRef } from 'react';
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
-import { later } from '../../components/later.ts';
+import { lazily } from '../../components/lazy-component.ts';
 import { showSide, usePanels } from '../../state/selection/panels.ts';
 import { useRuleTools } from '../../state/selection/rule-tools.ts';
 import { useSessionState } from '../../state/cluster/live.ts';
-import { useVisitorActs } from '../../state/lesson/scene-store.ts';
+import { useIsUserActing } from '../../state/lesson/scene-store.ts';
 import { Loading } from '../../components/loading.tsx';
 import { useChecks } from './use-checks.ts';
 
-const ReproductionDialog = later(() => import('./reproduction-dialog.tsx'), 'ReproductionDialog');
+const ReproductionDialog = lazily(() => import('./reproduction-dialog.tsx'), 'ReproductionDialog');
 
 export function InvariantsChip({ short }: { readonly short: boolean }) {
   const broken = useSessionState().violations.length;
@@ -55,12 +55,12 @@ let shown: string | null = null;
 /** Opens the panel on a new violation, unless a lesson's script caused it or the user has Why open. */
 function usePanelOnFailure(): void {
   const { violations, cluster } = useSessionState();
-  const isVisitors = useVisitorActs();
+  const userActs = useIsUserActing();
   const newest = violations.at(-1)?.violation;
   const key = newest === undefined ? null : `${cluster?.id} ${newest.judge} ${newest.record}`;
   useEffect(() => {
     if (key === shown) return;
     shown = key;
-    if (key !== null && isVisitors && usePanels.getState().side !== 'why') showSide('rules');
-  }, [key, isVisitors]);
+    if (key !== null && userActs && usePanels.getState().side !== 'why') showSide('rules');
+  }, [key, userActs]);
 }

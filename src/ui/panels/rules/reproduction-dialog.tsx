@@ -14,13 +14,13 @@ import { ruleGroups } from '../../../projections/topics/rules/rule-groups.ts';
 import { Button } from '../../components/button.tsx';
 import { SelectField } from '../../components/fields.tsx';
 import { sentence } from '../../components/sentence.tsx';
-import { Window } from '../../components/window.tsx';
+import { Modal } from '../../components/modal.tsx';
 import { copyEmbedCode } from '../../platform/embed-code.ts';
 import { copy } from '../../platform/copy.ts';
 import { useSession } from '../../state/cluster/live.ts';
-import { asActor } from '../../state/lesson/staged.ts';
+import { asActor } from '../../state/lesson/staged-commands.ts';
 import { addressOf } from '../../platform/public-address.ts';
-import { withWayBack } from '../../actions/way-back.ts';
+import { withReturnOffer } from '../../actions/return-offer.ts';
 
 type State =
   | ReproductionAnswer
@@ -78,7 +78,7 @@ export function ReproductionDialog({ open, onClose, onCloseAutoFocus }: Reproduc
     onClose();
   };
   return (
-    <Window
+    <Modal
       className="harm"
       title={t('Find the harm')}
       about={t(
@@ -126,7 +126,7 @@ export function ReproductionDialog({ open, onClose, onCloseAutoFocus }: Reproduc
         </p>
       )}
       {state.type === 'reproduction' && <Steps reproduction={state} onOpen={close} />}
-    </Window>
+    </Modal>
   );
 }
 
@@ -232,7 +232,7 @@ function Steps({
             look="primary"
             onClick={() => {
               onOpen();
-              void withWayBack(session, () =>
+              void withReturnOffer(session, () =>
                 asActor(session, 'storm', () => session.openLink(link.fragment)),
               );
             }}

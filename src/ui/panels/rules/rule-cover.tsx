@@ -2,10 +2,10 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { later } from '../../components/later.ts';
+import { lazily } from '../../components/lazy-component.ts';
 import { Loading } from '../../components/loading.tsx';
 
-const RulePanel = later(() => import('./rule-panel.tsx'), 'RulePanel');
+const RulePanel = lazily(() => import('./rule-panel.tsx'), 'RulePanel');
 
 export const RuleCover = (): ReactNode => (
   <section className="rule-cover" aria-label={t('The rule')}>

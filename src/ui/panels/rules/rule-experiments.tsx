@@ -7,7 +7,7 @@ import { switchesOf } from '../../../tikv/rules/switches.ts';
 import { compileRule } from '../../../base/flat-rule.ts';
 import { Button } from '../../components/button.tsx';
 import { isPackaged, openLayer, useRoute } from '../../navigation/navigate.ts';
-import { kindOf, type Route } from '../../navigation/route.ts';
+import { routeKindOf, type Route } from '../../navigation/route.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { assignedRoute } from '../../state/library/unsolved-rules.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';
@@ -25,7 +25,7 @@ export function RuleExperiments({ rule, model }: Props): ReactNode {
   // A challenge restricts which rules may be changed, and presentation mode has no room for these tools.
   if (isChallenge || route.present === true) return null;
   const canSwitchOff = model.change === null && switchesOf(rule).includes(rule.id);
-  const write = wayToWrite({ rule, model }, route);
+  const write = writeAction({ rule, model }, route);
   return (
     <div className="rule-experiments">
       {canSwitchOff && (
@@ -50,7 +50,7 @@ export function RuleExperiments({ rule, model }: Props): ReactNode {
  * Returns a function that opens the rule's exercise or, if it has none, starts a `rule` command in the console. Returns
  * null if neither is available on this screen.
  */
-function wayToWrite({ rule, model }: Props, route: Route): (() => void) | null {
+function writeAction({ rule, model }: Props, route: Route): (() => void) | null {
   if (rule.holds === undefined) return null;
   const name = rule.exercise?.name;
   const isInTask = route.screen === 'task' && name !== undefined;
@@ -59,7 +59,7 @@ function wayToWrite({ rule, model }: Props, route: Route): (() => void) | null {
   if (posed !== null && (posed.screen === 'task' || !isPackaged()))
     return () => openExercise(posed);
   if (model.exercise !== null) return null;
-  if (isPackaged() || (kindOf(route) !== 'cluster' && route.screen !== 'scene')) return null;
+  if (isPackaged() || (routeKindOf(route) !== 'cluster' && route.screen !== 'scene')) return null;
   if (name !== undefined) return () => openExercise({ screen: 'rule', name });
   if (rule.writable === undefined) return null;
   // The command palette will cover this panel, so copy the displayed expression into the command, provided that the

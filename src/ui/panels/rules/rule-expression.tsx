@@ -9,7 +9,7 @@ export function RuleExpression({ code }: { readonly code: ShownCode }): ReactNod
   const { pieces, result } = code;
   return (
     <div className="rule-expression" role="img" aria-label={spoken(code)}>
-      <code translate="no">{drawn(clausesOf(pieces), 0)}</code>
+      <code translate="no">{renderClause(clausesOf(pieces), 0)}</code>
       {result !== null && <code className="rule-result">→ {String(result)}</code>}
     </div>
   );
@@ -26,11 +26,11 @@ function spoken({ pieces, result }: ShownCode): string {
   return [expression, ...new Set(values), ...outcome].join('; ');
 }
 
-function drawn(clause: Clause, key: number): ReactNode {
+function renderClause(clause: Clause, key: number): ReactNode {
   if (Array.isArray(clause))
     return (
       <span key={key} className="rule-clause">
-        {clause.map(drawn)}
+        {clause.map(renderClause)}
       </span>
     );
   if (clause.value === null) return <span key={key}>{clause.text}</span>;

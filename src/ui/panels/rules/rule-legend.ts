@@ -1,13 +1,17 @@
 // Builds the legend under a rule's code, which says what each name means and which store each peer is on.
 
 import { builtInExercises } from '../../../exercises/catalog.ts';
-import { paragraph, t, worded } from '../../../language/translate.ts';
+import { paragraph, t, translatePhrase } from '../../../language/translate.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { storeOfPeer } from '../../../projections/topics/cluster/region.ts';
-import type { Asked } from '../../../projections/topics/journal/search.ts';
+import type { Query } from '../../../projections/topics/journal/search.ts';
 import { regionAt } from '../../../projections/topics/raft/past-state.ts';
 import type { Decision } from '../../../projections/topics/rules/decision.ts';
-import { factIs, type Piece, type RuleCode } from '../../../projections/topics/rules/rule-code.ts';
+import {
+  factIs,
+  type CodePiece,
+  type RuleCode,
+} from '../../../projections/topics/rules/rule-code.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 
 export interface Meaning {
@@ -20,7 +24,7 @@ export interface Meaning {
  * stay hidden from the student.
  */
 export function meaningsOf(
-  pieces: readonly Piece[],
+  pieces: readonly CodePiece[],
   code: RuleCode | null,
   { override }: Decision,
 ): Meaning[] {
@@ -31,14 +35,17 @@ export function meaningsOf(
       : undefined;
   const declared = (code?.facts ?? [])
     .filter(({ comment }) => comment !== '')
-    .map(({ name, comment }) => ({ name, about: worded({ message: comment, values: {} }) }));
+    .map(({ name, comment }) => ({
+      name,
+      about: translatePhrase({ message: comment, values: {} }),
+    }));
   const known = [...(exercise?.facts ?? []), ...declared];
   const used = new Set(pieces.map(({ fact }) => fact));
   return [...used].flatMap((fact) => known.find(({ name }) => name === fact) ?? []);
 }
 
 /** Returns a legend entry for each shown timestamp that is not a whole number, such as `TS_MAX` or `7½`. */
-export function specialValues(pieces: readonly Piece[]): Meaning[] {
+export function specialValues(pieces: readonly CodePiece[]): Meaning[] {
   const shown = pieces.map(({ text, value }) => value ?? /\bTS_MAX\b/.exec(text)?.[0] ?? '');
   return [...new Set(shown)].flatMap((name) => {
     if (name === 'TS_MAX')
@@ -51,18 +58,18 @@ export function specialValues(pieces: readonly Piece[]): Meaning[] {
 
 /** Names the store of each peer whose id is among the shown values. Returns an empty string if there is none. */
 export function peerWords(
-  pieces: readonly Piece[],
+  pieces: readonly CodePiece[],
   code: RuleCode,
-  asked: Asked,
+  query: Query,
   record: JournalRecord,
 ): string {
   const { id, event } = record;
   // A peer may have been removed since the decision, so the members at that time are searched too.
   const past =
     'region' in event && typeof event.region === 'number'
-      ? regionAt(asked, { store: id.node, region: event.region }, record)
+      ? regionAt(query, { store: id.node, region: event.region }, record)
       : undefined;
-  const regions = [past, ...Object.values(asked.world.regions).map(({ region }) => region)];
+  const regions = [past, ...Object.values(query.world.regions).map(({ region }) => region)];
   const peers = pieces
     .filter(({ fact }) => fact !== null && factIs('isPeer', code, fact))
     .map(({ value }) => Number(value));

@@ -2,16 +2,16 @@ import { RULE_CODE } from 'virtual:rule-code';
 import { expect, test, vi } from 'vitest';
 import { must } from '../../../base/assert.ts';
 import { builtInExercises } from '../../../exercises/catalog.ts';
-import { readOwnRule } from '../../../grading/own-rule.ts';
-import { recordsOf, type Asked } from '../../../projections/topics/journal/search.ts';
+import { readCustomRule } from '../../../grading/custom-rule.ts';
+import { recordsOf, type Query } from '../../../projections/topics/journal/search.ts';
 import type { Decision } from '../../../projections/topics/rules/decision.ts';
-import { decisionsIn, ruleAlone } from '../../../projections/topics/rules/decisions.ts';
+import { decisionsIn, ruleStatus } from '../../../projections/topics/rules/decisions.ts';
 import type { ShownCode } from '../../../projections/topics/rules/rule-code.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { inScrambled } from '../../../testing/scrambled-language.ts';
 import { ALL_RULES } from '../../../tikv/node/all-rules.ts';
-import { keepExercise } from '../../state/library/own-exercises.ts';
+import { storeExercise } from '../../state/library/custom-exercises.ts';
 import { noteWork } from '../../state/library/rule-work.ts';
 import { noteAssignment } from '../../state/library/unsolved-rules.ts';
 import { clausesOf, type Clause } from './clauses.ts';
@@ -22,29 +22,29 @@ vi.hoisted(() => vi.stubGlobal('addEventListener', () => undefined));
 
 const VOTE_LOG = 'term > myTerm || (term === myTerm && index >= myIndex)';
 
-async function after(...lines: string[]): Promise<Asked> {
+async function after(...lines: string[]): Promise<Query> {
   const records: JournalRecord[] = [];
   const lab = await labOf(2, {}, (more) => void records.push(...more));
   await runAll(lab, lines);
   return { world: lab.world, records: recordsOf(records), now: lab.conductor.now };
 }
 
-function modelOf(asked: Asked, id: string, change: Partial<Decision> = {}): RuleModel {
+function modelOf(query: Query, id: string, change: Partial<Decision> = {}): RuleModel {
   const decision =
-    Array.from({ length: asked.world.records }, (_, n) => asked.records.numbered(n))
-      .flatMap((record) => (record === null ? [] : decisionsIn(asked, record)))
-      .findLast(({ rule }) => rule === id) ?? ruleAlone(asked, id);
-  return ruleModel(asked, must(RULE_CODE[id], id), { ...decision, ...change });
+    Array.from({ length: query.world.records }, (_, n) => query.records.numbered(n))
+      .flatMap((record) => (record === null ? [] : decisionsIn(query, record)))
+      .findLast(({ rule }) => rule === id) ?? ruleStatus(query, id);
+  return ruleModel(query, must(RULE_CODE[id], id), { ...decision, ...change });
 }
 
 const textOf = (code: ShownCode | null) => code?.pieces.map(({ text }) => text).join('');
 const filled = (code: ShownCode | null) =>
   code?.pieces.map(({ text, value }) => value ?? text).join('');
 
-const hiddenIn = (asked: Asked): string[] =>
+const hiddenIn = (query: Query): string[] =>
   ALL_RULES.map(({ id }) => id)
     .filter(
-      (id) => ruleModel(asked, must(RULE_CODE[id], id), ruleAlone(asked, id)).declared === null,
+      (id) => ruleModel(query, must(RULE_CODE[id], id), ruleStatus(query, id)).declared === null,
     )
     .toSorted();
 
@@ -189,7 +189,7 @@ const OWN = JSON.stringify({
 });
 
 test.each<[string, () => unknown]>([
-  ['stored and started', () => [keepExercise(OWN), noteWork('epochs', { text: 'true' })]],
+  ['stored and started', () => [storeExercise(OWN), noteWork('epochs', { text: 'true' })]],
   [
     'tested before a reload',
     () => noteWork('epochs-1', { tries: 1, rule: 'raftstore/epoch-current' }),
@@ -197,7 +197,7 @@ test.each<[string, () => unknown]>([
   [
     'assigned',
     () => {
-      const read = readOwnRule(OWN);
+      const read = readCustomRule(OWN);
       if (!read.ok) throw new Error(read.reason);
       noteAssignment({ tasks: [read.task] }, '1.a');
     },

@@ -3,7 +3,7 @@
 
 import { t } from '../../../language/translate.ts';
 import { nodeName, seconds } from '../../../projections/state/format.ts';
-import type { Asked } from '../../../projections/topics/journal/search.ts';
+import type { Query } from '../../../projections/topics/journal/search.ts';
 import type { Decision } from '../../../projections/topics/rules/decision.ts';
 import { brokenName } from '../../../projections/topics/rules/mutation-words.ts';
 import {
@@ -17,7 +17,7 @@ import { reasonedRule, REASONS } from '../../../projections/topics/rules/rule-re
 import { switchOffTime } from '../../../projections/topics/rules/switch-off-time.ts';
 import { findingWords } from '../../../projections/explanations/why/answer/cause.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { unsolvedExercise, type Posed } from '../../state/library/unsolved-rules.ts';
+import { unsolvedExercise, type PosedExercise } from '../../state/library/unsolved-rules.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { meaningsOf, peerWords, specialValues, type Meaning } from './rule-legend.ts';
 
@@ -43,24 +43,24 @@ export interface RuleModel {
   /** The simulated time at which the "What if this rule were off?" experiment switches the rule off. */
   readonly offAt: Micros;
   /** The unsolved exercise for which the rule is hidden, or null if it is not hidden. */
-  readonly exercise: Posed | null;
+  readonly exercise: PosedExercise | null;
   readonly meanings: readonly Meaning[];
   /** Says which store each peer in the code is on. It is empty if the code shows no peer. */
   readonly peers: string;
 }
 
-export function ruleModel(asked: Asked, code: RuleCode, decision: Decision): RuleModel {
+export function ruleModel(query: Query, code: RuleCode, decision: Decision): RuleModel {
   const { rule, override, holds } = decision;
   const exercise = unsolvedExercise(rule);
   const isHidden = exercise !== null;
   // While the rule's exercise is unsolved, show only code that the student wrote. Even a weakened version of the real
   // predicate would give away most of the solution.
   const mayShow = !isHidden || override?.type === 'written';
-  const ran = mayShow ? shownCode(code, decision, asked.world.transactions) : null;
+  const ran = mayShow ? shownCode(code, decision, query.world.transactions) : null;
   const usual =
-    isHidden || override === null ? null : usualCode(code, decision, asked.world.transactions);
+    isHidden || override === null ? null : usualCode(code, decision, query.world.transactions);
   const record =
-    holds === null || decision.record === null ? null : asked.records.numbered(decision.record);
+    holds === null || decision.record === null ? null : query.records.numbered(decision.record);
   const pieces = [ran, usual].flatMap((each) => each?.pieces ?? []);
   return {
     words: isHidden ? null : reasonedRule(rule),
@@ -70,22 +70,22 @@ export function ruleModel(asked: Asked, code: RuleCode, decision: Decision): Rul
     ran,
     usual,
     note: isHidden ? hiddenNote(exercise) : noteOn(ran, usual),
-    finding: isHidden || record === null ? null : findingOf(asked, record, decision),
-    offAt: switchOffTime(asked, decision),
+    finding: isHidden || record === null ? null : findingOf(query, record, decision),
+    offAt: switchOffTime(query, decision),
     exercise,
     meanings: [...specialValues(pieces), ...meaningsOf(pieces, isHidden ? null : code, decision)],
-    peers: record === null ? '' : peerWords(pieces, code, asked, record),
+    peers: record === null ? '' : peerWords(pieces, code, query, record),
   };
 }
 
-const hiddenNote = ({ route }: Posed): string =>
+const hiddenNote = ({ route }: PosedExercise): string =>
   route === null
     ? t(
         'This rule’s code stays hidden until you have solved its exercise. To continue, open your teacher’s link again.',
       )
     : t('This rule’s code stays hidden until you have solved its exercise.');
 
-function findingOf({ world }: Asked, record: JournalRecord, decision: Decision): string {
+function findingOf({ world }: Query, record: JournalRecord, decision: Decision): string {
   const { id, at } = record;
   const { rule, override, holds, values } = decision;
   const node = nodeName(id.node);

@@ -8,7 +8,7 @@ import { t } from '../../../language/translate.ts';
 import { sourceWords } from '../../../projections/topics/rules/source-words.ts';
 import { ruleById } from '../../../tikv/node/all-rules.ts';
 import { leaveRule } from '../../actions/show-rule.ts';
-import { askedAt } from '../../actions/why-answer.ts';
+import { queryAt } from '../../actions/why-answer.ts';
 import { Icon } from '../../components/icon.tsx';
 import { Ticked } from '../../components/ticked.tsx';
 import { WholeLines } from '../../components/whole-lines.tsx';
@@ -32,7 +32,7 @@ function OpenRule({ decision, sentence, statesRule = false }: ShownRule): ReactN
   const rule = must(ruleById(decision.rule), `the rule ${decision.rule}`);
   const model = useMemo(() => {
     const code = must(RULE_CODE[decision.rule], `the code of ${decision.rule}`);
-    return ruleModel(askedAt(live, live.source.live, live.source.liveAt()), code, decision);
+    return ruleModel(queryAt(live, live.source.live, live.source.liveAt()), code, decision);
   }, [live, decision]);
   const { change, ran, usual, note, finding, meanings, peers, declared } = model;
   const words = statesRule ? model.reason : model.words;

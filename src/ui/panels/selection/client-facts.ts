@@ -17,7 +17,7 @@ import type { World } from '../../../projections/state/world.ts';
 import { callErrorWords } from '../../../projections/topics/clients/failure-words.ts';
 import { operationStatus } from '../../../projections/topics/clients/operation-status.ts';
 import { answerWords } from '../../../projections/topics/clients/outcome-words.ts';
-import { operation as operationOf } from '../../../projections/topics/cluster/questions.ts';
+import { operation as operationOf } from '../../../projections/topics/cluster/selectors.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { elsewhereWord, servedWord } from '../../drawing/words.ts';
 import {
@@ -26,18 +26,18 @@ import {
   toNode,
   toRegion,
   toTransaction,
-  type Facts,
-  type Value,
+  type SelectionFacts,
+  type FactCell,
 } from './facts.ts';
 import { stoppedWords } from './store-facts.ts';
 
-export function clientFacts(world: World, node: NodeId): Facts {
+export function clientFacts(world: World, node: NodeId): SelectionFacts {
   const { ended = [], open = [], cache = {} } = world.clients[node] ?? {};
   const operations = [...ended, ...open].filter(({ op }) => !isSetupOp(world, op)).toReversed();
   // Old operations are discarded, so the number of omitted rows is unknown.
   const { rows } = firstRows(operations, (each) => [
     { words: printRequest(each.request), to: { type: 'operation', op: each.op } },
-    toldWords(each),
+    resultWords(each),
   ]);
   const routes = firstRows(Object.values(cache), ({ region, leader }) => [
     toRegion(region.id),
@@ -54,7 +54,7 @@ export function clientFacts(world: World, node: NodeId): Facts {
   };
 }
 
-function toldWords(operation: Operation): string {
+function resultWords(operation: Operation): string {
   const status = operationStatus(operation);
   switch (status.kind) {
     case 'asking-pd':
@@ -76,14 +76,14 @@ function toldWords(operation: Operation): string {
   return assertNever(status);
 }
 
-export function operationFacts(world: World, op: number, now: Micros): Facts | null {
+export function operationFacts(world: World, op: number, now: Micros): SelectionFacts | null {
   const operation = operationOf(world, op);
   if (operation === null) return null;
   const { request, client, region, to, startedAt, endedAt, attempts } = operation;
   const status = operationStatus(operation);
   const txn = transactionOf(world, operation);
   const fields = [
-    field(t('Result'), toldWords(operation)),
+    field(t('Result'), resultWords(operation)),
     field(t('Client'), toNode(client)),
     ...(txn === null ? [] : [field(t('Transaction'), txn)]),
     ...(region === null ? [] : [field(t('Region'), toRegion(region))]),
@@ -110,7 +110,7 @@ export function operationFacts(world: World, op: number, now: Micros): Facts | n
   };
 }
 
-function transactionOf(world: World, { client, startedAt, outcome }: Operation): Value | null {
+function transactionOf(world: World, { client, startedAt, outcome }: Operation): FactCell | null {
   const result = outcome?.status === 'ok' ? outcome.result : null;
   const startTs = result !== null && 'startTs' in result ? result.startTs : null;
   const txn = world.transactions.list.find(

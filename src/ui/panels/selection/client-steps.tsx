@@ -14,11 +14,11 @@ import { ModeMenu, useColumn } from '../../views/steps/step-heads.tsx';
 import { StepRow } from '../../views/steps/step-row.tsx';
 import { useTable } from '../../views/steps/use-table.ts';
 
-const WHOLE = {};
+const NO_FILTER = {};
 
 export function ClientSteps({ client }: { readonly client: NodeId }): ReactNode {
   const column = useColumn(client);
-  const { stacks } = useTable(WHOLE);
+  const { stacks } = useTable(NO_FILTER);
   const hasTab = useRoute((route) => isOnBench(route) || route.screen === 'first');
   if (useView() === 'steps' || !mayAdvise('begin')) return null;
   return (

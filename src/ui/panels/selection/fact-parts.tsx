@@ -4,9 +4,9 @@ import { useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { TableHead } from '../../components/table-head.tsx';
 import { select, setViewer } from '../../state/selection/viewer-store.ts';
-import type { Facts, FieldList, Table, Value } from './facts.ts';
+import type { SelectionFacts, FieldList, FactTable, FactCell } from './facts.ts';
 
-export function FactParts({ parts }: Pick<Facts, 'parts'>): ReactNode {
+export function FactParts({ parts }: Pick<SelectionFacts, 'parts'>): ReactNode {
   const [isExplained, setExplained] = useState(false);
   const hasMeanings = parts.some((part) => 'fields' in part && part.fields.some((it) => it.means));
   return (
@@ -15,7 +15,7 @@ export function FactParts({ parts }: Pick<Facts, 'parts'>): ReactNode {
         'fields' in part ? (
           <Fields key={i} {...part} isExplained={isExplained} />
         ) : (
-          <Rows key={i} {...part} />
+          <FactRows key={i} {...part} />
         ),
       )}
       {hasMeanings && (
@@ -32,7 +32,7 @@ export function FactParts({ parts }: Pick<Facts, 'parts'>): ReactNode {
   );
 }
 
-function drawn(value: Value): ReactNode {
+function renderValue(value: FactCell): ReactNode {
   if (typeof value === 'string') return value;
   const { words, to, region } = value;
   const follow = (): void => {
@@ -60,7 +60,8 @@ function Fields({
           <div key={name} className="field-pair" title={isExplained ? undefined : means}>
             <dt>{name}</dt>
             <dd>
-              {drawn(value)} {real !== undefined && <small>{t('TiKV: {real}', { real })}</small>}
+              {renderValue(value)}{' '}
+              {real !== undefined && <small>{t('TiKV: {real}', { real })}</small>}
             </dd>
             {isExplained && means !== undefined && <dd>{means}</dd>}
           </div>
@@ -70,17 +71,17 @@ function Fields({
   );
 }
 
-export function Rows({ title, heads, rows, more = 0 }: Table): ReactNode {
+export function FactRows({ title, heads, rows, more = 0 }: FactTable): ReactNode {
   if (rows.length === 0) return null;
   return (
     <table className="fact-table">
       {title !== undefined && <caption className="small-heading">{title}</caption>}
-      <TableHead names={heads.map(drawn)} />
+      <TableHead names={heads.map(renderValue)} />
       <tbody>
         {rows.map((cells, row) => (
           <tr key={row}>
             {cells.map((cell, i) => (
-              <td key={i}>{drawn(cell)}</td>
+              <td key={i}>{renderValue(cell)}</td>
             ))}
           </tr>
         ))}

@@ -7,7 +7,7 @@ import { txnOf } from '../../../projections/topics/transactions/transaction.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { Selection } from '../../state/selection/viewer-store.ts';
 import { clientFacts, operationFacts } from './client-facts.ts';
-import type { Facts } from './facts.ts';
+import type { SelectionFacts } from './facts.ts';
 import { linkFacts, messageFacts } from './network-facts.ts';
 import { pdFacts } from './pd-facts.ts';
 import { entryFacts, keyFacts, regionFacts } from './region-facts.ts';
@@ -21,7 +21,11 @@ interface Viewpoint {
 }
 
 /** Returns null if the entity does not exist at this moment. */
-export function factsOf(world: World, selection: Selection, from: Viewpoint): Facts | null {
+export function factsOf(
+  world: World,
+  selection: Selection,
+  from: Viewpoint,
+): SelectionFacts | null {
   switch (selection.type) {
     case 'node':
       return nodeFacts(world, selection.node, from);
@@ -61,7 +65,11 @@ export function factsOf(world: World, selection: Selection, from: Viewpoint): Fa
   return assertNever(selection);
 }
 
-function nodeFacts(world: World, node: NodeId, { region, now, isPlain }: Viewpoint): Facts | null {
+function nodeFacts(
+  world: World,
+  node: NodeId,
+  { region, now, isPlain }: Viewpoint,
+): SelectionFacts | null {
   const kind = world.nodes[node]?.kind;
   if (kind === undefined) return null;
   if (kind === 'client') return clientFacts(world, node);

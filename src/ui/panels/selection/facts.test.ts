@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Lab } from '../../../lab/lab.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
 import { foldRecord } from '../../../projections/fold/fold.ts';
 import { newWorld, type World } from '../../../projections/state/world.ts';
 import { ringFixture } from '../../../testing/fixtures/ring-fixture.ts';
@@ -7,9 +7,9 @@ import { worldOf } from '../../../testing/fixtures/world-of.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import type { Selection } from '../../state/selection/viewer-store.ts';
 import { factsOf } from './facts-of.ts';
-import type { Value } from './facts.ts';
+import type { FactCell } from './facts.ts';
 
-const wordsOf = (value: Value): string => (typeof value === 'string' ? value : value.words);
+const wordsOf = (value: FactCell): string => (typeof value === 'string' ? value : value.words);
 
 /** One line for the title, the state, the remark, each field and each row. */
 function linesOf(world: World, selection: Selection, now: number, isPlain = false): string[] {
@@ -26,7 +26,7 @@ function linesOf(world: World, selection: Selection, now: number, isPlain = fals
   ].map((line) => line.replaceAll('\u00a0', ' '));
 }
 
-const ofNode = (lab: Lab, node: string, isPlain = false): string[] =>
+const ofNode = (lab: ClusterLab, node: string, isPlain = false): string[] =>
   linesOf(lab.world, { type: 'node', node }, lab.conductor.now, isPlain);
 
 const ring = worldOf(ringFixture());

@@ -1,7 +1,7 @@
 // Explanations of TiKV's protocol fields, for the selection details in the side panel.
 
 import { perLanguage, t } from '../../../language/translate.ts';
-import { field, type Field, type Value } from './facts.ts';
+import { field, type Field, type FactCell } from './facts.ts';
 
 const meanings = perLanguage((): Readonly<Record<string, string>> => ({
   term: t('The sender’s term. In a pre-vote, the term that it would start.'),
@@ -28,5 +28,5 @@ const meanings = perLanguage((): Readonly<Record<string, string>> => ({
 }));
 
 /** `path` may be nested, as in `region_epoch.conf_ver`. */
-export const protoField = (path: string, value: Value): Field =>
+export const protoField = (path: string, value: FactCell): Field =>
   field(path, value, meanings()[path.slice(path.lastIndexOf('.') + 1)]);

@@ -15,26 +15,26 @@ import {
 } from '../../../projections/state/format.ts';
 import type { Flight } from '../../../projections/state/messages.ts';
 import { linkKey, newLink, type World } from '../../../projections/state/world.ts';
-import { operationOfCall } from '../../../projections/topics/cluster/questions.ts';
-import { doomWords } from '../../../projections/topics/network/loss-words.ts';
+import { operationOfCall } from '../../../projections/topics/cluster/selectors.ts';
+import { pendingLossWords } from '../../../projections/topics/network/loss-words.ts';
 import { messageLabel } from '../../../projections/topics/network/message-label.ts';
 import { rpcName } from '../../../projections/topics/network/rpc-name.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
-import type { Message } from '../../../tikv/node/message.ts';
-import { thingName } from '../../actions/table/thing-name.ts';
-import { field, toEntry, toLink, type Facts, type Field, type Value } from './facts.ts';
+import type { NodeMessage } from '../../../tikv/node/message.ts';
+import { entityName } from '../../actions/table/entity-name.ts';
+import { field, toEntry, toLink, type SelectionFacts, type Field, type FactCell } from './facts.ts';
 import { protoField } from './meanings.ts';
 import type { LinkState } from '../../../projections/state/cluster.ts';
 import { advice } from '../../../projections/topics/wording/advice.ts';
 
 /** Each direction gets a column, because all their properties can differ. */
-export function linkFacts(world: World, from: NodeId, to: NodeId, both: boolean): Facts {
-  const way = (a: NodeId, b: NodeId): LinkState =>
+export function linkFacts(world: World, from: NodeId, to: NodeId, both: boolean): SelectionFacts {
+  const linkOf = (a: NodeId, b: NodeId): LinkState =>
     world.links[linkKey(a, b)] ?? newLink(world, a, b);
-  const ways = [way(from, to), way(to, from)];
-  const row = (name: string, value: (link: LinkState) => string): Value[] => [
+  const directions = [linkOf(from, to), linkOf(to, from)];
+  const row = (name: string, value: (link: LinkState) => string): FactCell[] => [
     name,
-    ...ways.map(value),
+    ...directions.map(value),
   ];
   const rows = [
     row(t('state'), ({ cut, cutSince }) =>
@@ -50,39 +50,39 @@ export function linkFacts(world: World, from: NodeId, to: NodeId, both: boolean)
     row(t('rate'), (link) => t('{count, number} a second', { count: link.rateBefore })),
   ];
   return {
-    title: capital(thingName(world, { type: 'link', from, to, both })),
+    title: capital(entityName(world, { type: 'link', from, to, both })),
     state: '',
     parts: [{ heads: [t('Link'), toLink(from, to), toLink(to, from)], rows }],
     links: ['panel-messages', 'panel-links'],
   };
 }
 
-export function messageFacts(world: World, id: string, now: Micros): Facts | null {
+export function messageFacts(world: World, id: string, now: Micros): SelectionFacts | null {
   const flying = flightById(world, id);
   const loss = flying ? undefined : world.losses.find((each) => each.flight.id === id);
   const flight = flying ?? loss?.flight;
   if (flight === undefined) return null;
   return {
     title: capital(messageLabel(flight.message)),
-    state: loss ? t('Lost at {time}.', { time: clock(loss.at) }) : fateWords(flight, now),
+    state: loss ? t('Lost at {time}.', { time: clock(loss.at) }) : deliveryWords(flight, now),
     parts: [
       { fields: routeFields(world, flight) },
       {
         title: rpcName(flight.message),
-        fields: spread('', contentOf(flight.message), 0).slice(0, MOST),
+        fields: flatten('', contentOf(flight.message), 0).slice(0, FIELDS_MAX),
       },
     ],
     links: ['panel-messages'],
   };
 }
 
-function fateWords(flight: Flight, now: Micros): string {
+function deliveryWords(flight: Flight, now: Micros): string {
   if (flight.heldAt !== null)
     return paragraph([
       t('Held since {time}.', { time: clock(flight.heldAt) }),
       advice('release', t('Release it to let it go on.')),
     ]);
-  if (flight.doomed !== null) return doomWords(flight) ?? '';
+  if (flight.doomed !== null) return pendingLossWords(flight) ?? '';
   const end = flight.arrivesAt;
   return end === null
     ? ''
@@ -108,14 +108,14 @@ function routeFields(world: World, { from, to, kind, message, sentAt }: Flight):
   return fields;
 }
 
-const MOST = 30;
-const DEEPEST = 3;
+const FIELDS_MAX = 30;
+const DEPTH_MAX = 3;
 
 /** Raft's own fields come before the envelope's. For a snapshot's data, only the length is shown. */
-function contentOf(message: Message): object {
+function contentOf(message: NodeMessage): object {
   if (message.type === 'raft') {
-    const { message: core, type: _type, ...around } = message;
-    return { ...core, ...around };
+    const { message: core, type: _type, ...envelope } = message;
+    return { ...core, ...envelope };
   }
   if (message.type !== 'snapshot-chunk') return message;
   const { head, chunk, of, data, bytes, regionId, stream } = message;
@@ -133,14 +133,14 @@ const protoName = (name: string): string =>
   name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 
 /** Returns a field for each primitive value, named by its path. */
-function spread(path: string, value: unknown, depth: number): Field[] {
+function flatten(path: string, value: unknown, depth: number): Field[] {
   if (value === undefined) return [];
   // An id is not a quantity, so it gets no thousands separators.
   const isId = /(?:^|[._])(?:id|to|from)$/.test(path) && typeof value === 'number';
   const plain = isId ? `${value}` : plainWords(value, depth);
   if (plain !== null) return [protoField(path, plain)];
   return Object.entries(value as Record<string, unknown>).flatMap(([name, inner]) =>
-    spread(path === '' ? protoName(name) : `${path}.${protoName(name)}`, inner, depth + 1),
+    flatten(path === '' ? protoName(name) : `${path}.${protoName(name)}`, inner, depth + 1),
   );
 }
 
@@ -151,7 +151,7 @@ function plainWords(value: unknown, depth: number): string | null {
   if (typeof value === 'string') return value === '' ? t('none') : shown(value);
   if (typeof value === 'boolean') return String(value);
   if (Array.isArray(value)) return value.length === 0 ? t('none') : listWords(value);
-  return depth >= DEEPEST ? '…' : null;
+  return depth >= DEPTH_MAX ? '…' : null;
 }
 
 function listWords(items: readonly unknown[]): string {

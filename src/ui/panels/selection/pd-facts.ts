@@ -19,10 +19,18 @@ import { repairWords } from '../../../projections/topics/status/repair-words.ts'
 import { ageWords } from '../../../projections/topics/transactions/staleness.ts';
 import { asSentence } from '../../../projections/topics/wording/line.ts';
 import { storeNode, type Micros, type NodeId } from '../../../tikv/ids.ts';
-import { field, firstRows, toNode, toRegion, type Facts, type Field, type Table } from './facts.ts';
+import {
+  field,
+  firstRows,
+  toNode,
+  toRegion,
+  type SelectionFacts,
+  type Field,
+  type FactTable,
+} from './facts.ts';
 import { stoppedWords } from './store-facts.ts';
 
-export function pdFacts(world: World, node: NodeId, now: Micros): Facts {
+export function pdFacts(world: World, node: NodeId, now: Micros): SelectionFacts {
   const isGroup = isPdGroup(world);
   return {
     title: isGroup
@@ -53,7 +61,7 @@ function obstacleWords(world: World, now: Micros): string | null {
   return noSpare.length === 0 || pdLeader(world) === null ? null : repairWords(world, noSpare, now);
 }
 
-const storesTable = ({ pd }: World): Table => ({
+const storesTable = ({ pd }: World): FactTable => ({
   title: t('Stores, as PD sees them'),
   heads: [t('Store'), t('state'), t('leaders'), t('Regions')],
   rows: Object.values(pd.stores).map(({ id, state }) => {
@@ -62,7 +70,7 @@ const storesTable = ({ pd }: World): Table => ({
   }),
 });
 
-const movesTable = ({ pd }: World): Table => ({
+const movesTable = ({ pd }: World): FactTable => ({
   heads: [t('Region'), t('Orders, newest first')],
   ...firstRows([...pd.ended, ...Object.values(pd.operators)].toReversed(), (operator) => {
     const { regionId, steps, reason } = operator.plan;
@@ -86,7 +94,7 @@ const schedulerFields = ({ pd }: World, now: Micros): Field[] =>
     return field(name, nodeNames(stores.map(storeNode)));
   });
 
-const membersTable = (world: World): Table => ({
+const membersTable = (world: World): FactTable => ({
   heads: [t('member'), t('role'), t('term')],
   rows: pdMembers(world).map((node) => [
     toNode(node, nameIn(world, node)),

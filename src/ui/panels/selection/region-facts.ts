@@ -6,36 +6,36 @@ import { capital, commas, shown } from '../../../projections/state/format.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
 import { operatorOn } from '../../../projections/state/pd.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { valueIn } from '../../../projections/topics/clients/unseen.ts';
-import { commitOf, leaderOf, replicasOf } from '../../../projections/topics/cluster/questions.ts';
+import { valueIn } from '../../../projections/topics/clients/other-key-space.ts';
+import { commitOf, leaderOf, replicasOf } from '../../../projections/topics/cluster/selectors.ts';
 import { mapped, mapRegions, regionAt } from '../../../projections/topics/cluster/region-map.ts';
 import { settingDescription } from '../../../projections/topics/cluster/setting-words.ts';
 import { progressWords } from '../../../projections/topics/pd/operator-words.ts';
 import { contentWords, entryStateWords } from '../../../projections/topics/raft/entry-words.ts';
-import { newestEntry } from '../../../projections/topics/raft/entry.ts';
-import { standingOf } from '../../../projections/topics/raft/replica-status.ts';
-import { standingWord } from '../../../projections/topics/raft/replica-words.ts';
+import { newestEntry } from '../../../projections/topics/raft/entry-state.ts';
+import { detailedStatusOf } from '../../../projections/topics/raft/replica-status.ts';
+import { roleLabel } from '../../../projections/topics/raft/replica-words.ts';
 import { statusPhrase } from '../../../projections/topics/status/status-words.ts';
-import { versionsOfKey } from '../../../projections/topics/transactions/key-home.ts';
+import { versionsOfKey } from '../../../projections/topics/transactions/key-lookup.ts';
 import { storeNode, type RegionId } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
-import { thingName } from '../../actions/table/thing-name.ts';
-import type { KeyThing } from '../../state/selection/viewer-store.ts';
+import { entityName } from '../../actions/table/entity-name.ts';
+import type { KeyEntity } from '../../state/selection/viewer-store.ts';
 import {
   field,
-  realOf,
+  tikvDefaultOf,
   toNode,
   toRegion,
   toTransaction,
-  type Facts,
+  type SelectionFacts,
   type Field,
-  type Value,
+  type FactCell,
 } from './facts.ts';
 import { protoField } from './meanings.ts';
 
 const FIGURES = ['logs', 'election', 'majority', 'merge', 'freshness'];
 
-export function regionFacts(world: World, id: RegionId): Facts | null {
+export function regionFacts(world: World, id: RegionId): SelectionFacts | null {
   const state = world.regions[id];
   if (state === undefined) return null;
   const { region, applied } = state;
@@ -50,10 +50,10 @@ export function regionFacts(world: World, id: RegionId): Facts | null {
     field('commit', commas(commitOf(world, id))),
     field('applied', commas(applied)),
   ];
-  const rows = region.peers.map((peer): Value[] => {
+  const rows = region.peers.map((peer): FactCell[] => {
     const store = storeNode(peer.storeId);
     const replica = world.replicas[store]?.[id];
-    const role = replica ? standingWord(standingOf(world, replica)) : t('no replica');
+    const role = replica ? roleLabel(detailedStatusOf(world, replica)) : t('no replica');
     return [toNode(store), role, String(replica?.term ?? '–'), `${peer.id} ${peer.role}`];
   });
   return {
@@ -86,7 +86,7 @@ function reportedFields({ pd, settings }: World, id: RegionId): Field[] {
       'region-split-size',
       commas(settings[splitSize]),
       settingDescription(splitSize),
-      realOf(splitSize),
+      tikvDefaultOf(splitSize),
     ),
     field('written_bytes/s', commas(flow.writtenBytesRate)),
     field('read_bytes/s', commas(flow.readBytesRate)),
@@ -94,8 +94,8 @@ function reportedFields({ pd, settings }: World, id: RegionId): Field[] {
   ];
 }
 
-export function keyFacts(world: World, thing: KeyThing): Facts | null {
-  const { key, space = 'txn' } = thing;
+export function keyFacts(world: World, entity: KeyEntity): SelectionFacts | null {
+  const { key, space = 'txn' } = entity;
   const region = regionAt(mapRegions(world), boundOf(space, key));
   if (region === null) return null;
   const value = valueIn(world, space, key);
@@ -111,18 +111,18 @@ export function keyFacts(world: World, thing: KeyThing): Facts | null {
       protoField('primary', shown(lock.primary)),
     );
   return {
-    title: capital(thingName(world, thing)),
+    title: capital(entityName(world, entity)),
     // The page keeps only some of a large Region's values, so a missing one proves nothing.
     state: value === null ? '' : `${shown(key)} = ${shown(value)}`,
     parts: [{ fields }],
   };
 }
 
-export function entryFacts(world: World, region: RegionId, index: number): Facts | null {
+export function entryFacts(world: World, region: RegionId, index: number): SelectionFacts | null {
   const entry = newestEntry(world, region, index);
   if (entry === null) return null;
   const { content } = entry;
-  const rows = replicasOf(world, region).map((replica): Value[] => [
+  const rows = replicasOf(world, region).map((replica): FactCell[] => [
     toNode(replica.store),
     String(entryAt(replica.log, index)?.term ?? '–'),
     entryStateWords(world, replica, index),

@@ -6,9 +6,9 @@ import { heldRegions, type HeldRegion } from '../../../projections/pictures/insi
 import { clock, duration, longName } from '../../../projections/state/format.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { hasManyRegions, isAlive, leaseOf } from '../../../projections/topics/cluster/questions.ts';
+import { hasManyRegions, isAlive, leaseOf } from '../../../projections/topics/cluster/selectors.ts';
 import { storeStatus } from '../../../projections/topics/cluster/store-status.ts';
-import { standingWord } from '../../../projections/topics/raft/replica-words.ts';
+import { roleLabel } from '../../../projections/topics/raft/replica-words.ts';
 import { culpritOf } from '../../../projections/topics/rules/written-words.ts';
 import { measureTraffic } from '../../../projections/topics/traffic/measure.ts';
 import { ageWords } from '../../../projections/topics/transactions/staleness.ts';
@@ -20,18 +20,23 @@ import { progressCells } from '../../drawing/progress-words.ts';
 import {
   field,
   firstRows,
-  realOf,
+  tikvDefaultOf,
   ROWS_SHOWN,
   toEntry,
   toNode,
   toRegion,
-  type Facts,
+  type SelectionFacts,
   type Field,
-  type Table,
-  type Value,
+  type FactTable,
+  type FactCell,
 } from './facts.ts';
 
-export function storeFacts(world: World, store: NodeId, focus: RegionId, now: Micros): Facts {
+export function storeFacts(
+  world: World,
+  store: NodeId,
+  focus: RegionId,
+  now: Micros,
+): SelectionFacts {
   const replicas = heldRegions(world, store);
   const replica =
     world.replicas[store]?.[focus] ?? world.replicas[store]?.[replicas[0]?.region ?? focus];
@@ -52,7 +57,7 @@ export function storeFacts(world: World, store: NodeId, focus: RegionId, now: Mi
 }
 
 /** The simplified details for newcomers, which explain the store's role instead of showing Raft's numbers. */
-export function plainStoreFacts(world: World, store: NodeId, focus: RegionId): Facts {
+export function plainStoreFacts(world: World, store: NodeId, focus: RegionId): SelectionFacts {
   const replicas = heldRegions(world, store);
   const term = TERMS[soleRole(world, store)]?.();
   return {
@@ -86,7 +91,7 @@ function stateWords(world: World, store: NodeId, replicas: readonly HeldRegion[]
   const stopped = stoppedWords(world, store);
   const [first] = replicas;
   if (stopped !== null || first === undefined) return stopped ?? t('no replica');
-  if (!hasManyRegions(world)) return standingWord(first.standing);
+  if (!hasManyRegions(world)) return roleLabel(first.standing);
   return t(
     '{count, plural, one {# replica} other {# replicas}}, {led, plural, =0 {no leaders} one {# leader} other {# leaders}}',
     {
@@ -97,7 +102,7 @@ function stateWords(world: World, store: NodeId, replicas: readonly HeldRegion[]
 }
 
 /** The picture already shows the queue length and CPU usage. */
-function queueParts(world: World, store: NodeId): Facts['parts'] {
+function queueParts(world: World, store: NodeId): SelectionFacts['parts'] {
   if (world.settings['cpu.request-time'] === 0 || !isAlive(world, store)) return [];
   const { waited = null, refused = 0 } = measureTraffic(world, 1).stores[store] ?? {};
   const fields = [
@@ -115,11 +120,11 @@ function queueParts(world: World, store: NodeId): Facts['parts'] {
   return [{ title: t('Its queue in the last second'), fields }];
 }
 
-function rolesTable(replicas: readonly HeldRegion[], focus: RegionId): Table {
-  const row = ({ region, keys, standing }: HeldRegion): Value[] => [
+function rolesTable(replicas: readonly HeldRegion[], focus: RegionId): FactTable {
+  const row = ({ region, keys, standing }: HeldRegion): FactCell[] => [
     toRegion(region),
     keys,
-    standingWord(standing),
+    roleLabel(standing),
   ];
   // A truncated list must still include the Region in focus, followed by those that the store leads.
   const rank = ({ region, standing }: HeldRegion): number =>
@@ -129,7 +134,7 @@ function rolesTable(replicas: readonly HeldRegion[], focus: RegionId): Table {
   return { heads: [t('Region'), t('keys'), t('role')], ...firstRows(listed, row) };
 }
 
-function replicaParts(world: World, replica: Replica, now: Micros): Facts['parts'] {
+function replicaParts(world: World, replica: Replica, now: Micros): SelectionFacts['parts'] {
   const { region, store, role, term, log, safeTs, progress } = replica;
   const fields = [field(t('term'), String(term)), ...timerFields(world, replica, now)];
   if (log.lastIndex >= log.firstIndex)
@@ -180,13 +185,13 @@ function timerFields(world: World, replica: Replica, now: Micros): Field[] {
         t('lease'),
         left,
         TERMS['lease']?.().is,
-        realOf('raftstore.raft-store-max-leader-lease'),
+        tikvDefaultOf('raftstore.raft-store-max-leader-lease'),
       ),
     );
   }
   const means = t('raft-base-tick-interval: the unit of all Raft timers.');
   return [
     ...fields,
-    field('tick', duration(tick), means, realOf('raftstore.raft-base-tick-interval')),
+    field('tick', duration(tick), means, tikvDefaultOf('raftstore.raft-base-tick-interval')),
   ];
 }

@@ -3,7 +3,7 @@
 import type { Bytes } from '../../../base/bytes.ts';
 import { txnStory } from '../../../projections/explanations/narrator/transactions.ts';
 import { shown } from '../../../projections/state/format.ts';
-import type { Transaction } from '../../../projections/state/mvcc.ts';
+import type { TrackedTxn } from '../../../projections/state/mvcc.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { transferOf } from '../../../projections/topics/bank/accounts.ts';
 import { txnOf } from '../../../projections/topics/transactions/transaction.ts';
@@ -18,7 +18,7 @@ export interface TransactionModel {
   /** Empty unless the transaction moves money. */
   readonly accounts: readonly Bytes[];
   /** The transactions that it waits for, or that wait for it. */
-  readonly rivals: readonly Pick<Transaction, 'name' | 'startTs'>[];
+  readonly rivals: readonly Pick<TrackedTxn, 'name' | 'startTs'>[];
   readonly reason: string | null;
   readonly fields: readonly (readonly [name: string, value: string])[];
 }
@@ -40,7 +40,7 @@ export function transactionModel(
     rivals: world.transactions.list
       .filter((each) => each.startTs === txn.waits?.lockTs || each.waits?.lockTs === startTs)
       .map((each) => ({ name: each.name, startTs: each.startTs })),
-    reason: txnStory(world, now, txn).told.then,
+    reason: txnStory(world, now, txn).narration.then,
     fields: Object.entries({
       start_ts: tsWord(world, startTs),
       ...(commitTs !== null && { commit_ts: tsWord(world, commitTs) }),

@@ -2,9 +2,9 @@
 
 import { useEffect, type RefObject } from 'react';
 import { elementOf } from '../../actions/find-element.ts';
-import { touched } from '../../actions/thing-element.ts';
+import { touched } from '../../actions/entity-element.ts';
 import { watchKeys } from '../../navigation/keys.ts';
-import { thingOf } from '../../state/selection/things.ts';
+import { entityOf } from '../../state/selection/entities.ts';
 import type { Selection } from '../../state/selection/viewer-store.ts';
 
 // Untranslated: this is a selector.
@@ -20,10 +20,10 @@ function focus(element: Element | null | undefined): boolean {
 /** The panel does not take focus automatically, because Space would then press Kill instead of running time. */
 export function usePanelFocus(panel: RefObject<HTMLElement | null>, selection: Selection): void {
   useEffect(() => {
-    const thing = thingOf(selection);
+    const entity = entityOf(selection);
     const opener = document.activeElement === document.body ? null : document.activeElement;
     const origin = (): Element | null =>
-      (thing && elementOf(thing, document.body, touched.current)) ?? opener;
+      (entity && elementOf(entity, document.body, touched.current)) ?? opener;
     // A digit selects a store without moving the focus, so the first Tab leads to the panel from anywhere.
     let isFresh = true;
     let hasFocus = false;

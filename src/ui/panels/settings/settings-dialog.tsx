@@ -9,9 +9,9 @@ import type { World } from '../../../projections/state/world.ts';
 import { changeableSettings } from '../../../tikv/changeable-settings.ts';
 import { settingDescription } from '../../../projections/topics/cluster/setting-words.ts';
 import { SETTINGS, type Setting, type SettingName } from '../../../tikv/config.ts';
-import { Window } from '../../components/window.tsx';
+import { Modal } from '../../components/modal.tsx';
 import { useModel, useSession } from '../../state/cluster/live.ts';
-import { giveLogged } from '../../actions/tools.ts';
+import { issueLogged } from '../../actions/tools.ts';
 
 const NAMES = Object.keys(SETTINGS) as SettingName[];
 const GROUPS = [...new Set(NAMES.map((name) => name.split('.')[0] ?? ''))];
@@ -20,7 +20,7 @@ const settingsOf = (world: World) => world.settings;
 
 export function SettingsDialog({ open, onClose }: { open: boolean; onClose: () => void }) {
   return (
-    <Window
+    <Modal
       className="settings"
       title={t('Settings of this cluster')}
       about={t(
@@ -31,7 +31,7 @@ export function SettingsDialog({ open, onClose }: { open: boolean; onClose: () =
       onClose={onClose}
     >
       <Settings />
-    </Window>
+    </Modal>
   );
 }
 
@@ -114,8 +114,8 @@ function SettingForm({ name, value }: { name: SettingName; value: number | boole
   const [text, setText] = useState(String(value));
   const [problem, setProblem] = useState<string | null>(null);
   const set = async (wanted: number | boolean): Promise<void> => {
-    const given = await giveLogged(session, { type: 'config-set', name, value: wanted });
-    setProblem(given.ok ? null : given.reason);
+    const result = await issueLogged(session, { type: 'config-set', name, value: wanted });
+    setProblem(result.ok ? null : result.reason);
   };
   const submit = (event: FormEvent) => {
     event.preventDefault();
@@ -123,7 +123,7 @@ function SettingForm({ name, value }: { name: SettingName; value: number | boole
     if (text.trim() === '' || Number.isNaN(wanted)) return setProblem(t('Enter a number.'));
     return void set(wanted);
   };
-  const told = problem === null ? {} : { 'aria-describedby': `problem-${name}` };
+  const errorProps = problem === null ? {} : { 'aria-describedby': `problem-${name}` };
   return (
     <form className="setting-form" onSubmit={submit}>
       {typeof value === 'boolean' ? (
@@ -133,7 +133,7 @@ function SettingForm({ name, value }: { name: SettingName; value: number | boole
             aria-label={name}
             checked={value}
             onChange={() => void set(!value)}
-            {...told}
+            {...errorProps}
           />
           {value ? t('on') : t('off')}
         </label>
@@ -146,7 +146,7 @@ function SettingForm({ name, value }: { name: SettingName; value: number | boole
             aria-invalid={problem !== null}
             value={text}
             onChange={({ target }) => setText(target.value)}
-            {...told}
+            {...errorProps}
           />
           <span className="fine-print setting-unit">{unitOf(setting)}</span>
           <Button type="submit" look="small" disabled={text === String(value)}>

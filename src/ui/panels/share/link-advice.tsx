@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { sentence } from '../../components/sentence.tsx';
-import { parse } from '../../navigation/address.ts';
+import { parseRoute } from '../../navigation/address.ts';
 import { lengthWarning, localWarning } from '../../platform/copy.ts';
 import {
   enteredAddress,
@@ -71,7 +71,7 @@ export function EmbedAdvice(): ReactNode {
 function FileInstead({ link }: Pick<Props, 'link'>): ReactNode {
   const { said, save } = useClassFile();
   const opens = link.replace(/^[^?#]*/, '');
-  const route = parse(opens);
+  const route = parseRoute(opens);
   // Hand-ins have their own file format, which the gradebook reads.
   if (route.screen === 'hand-in' || route.screen === 'work') return null;
   return (

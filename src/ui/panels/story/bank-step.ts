@@ -6,7 +6,7 @@ import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import { bankOf } from '../../../projections/topics/bank/bank.ts';
 import { totalsOf } from '../../../projections/topics/bank/totals.ts';
-import { hasLoad, openOperations } from '../../../projections/topics/cluster/questions.ts';
+import { hasLoad, openOperations } from '../../../projections/topics/cluster/selectors.ts';
 import { firstRepair } from '../../../projections/explanations/actions/repair.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -40,7 +40,7 @@ export function useBankStep(): BankStep | null {
   useEffect(() => {
     if (!isHalf || hasStopped || !session.state().playing) return;
     hasStopped = true;
-    stopUntilAsked(live);
+    pauseUntilRequest(live);
   }, [isHalf, live, session]);
   if (isHalf && !playing)
     return { label: t('Paused so you can look. Go on'), run: () => session.play() };
@@ -60,7 +60,7 @@ function isHalfway(world: World, now: Micros, keys: readonly Bytes[]): boolean {
 let hasStopped = false;
 
 /** Pauses time until a client starts a request. The user did not ask for the pause, and should not have to end it. */
-function stopUntilAsked({ session, source }: Live): void {
+function pauseUntilRequest({ session, source }: Live): void {
   session.stop();
   const check = (): void => {
     const { playing } = session.state();

@@ -1,23 +1,23 @@
 // Seeded runs of free play become lessons. LOOM_LESSON_RUNS sets how many, and prints what each needed. LOOM_SEED is the first.
 
 import { expect, test } from 'vitest';
-import { runOpening } from '../../../lab/first-writes.ts';
-import { startInMemory } from '../../../lab/in-memory.ts';
-import type { Lab } from '../../../lab/lab.ts';
+import { runOpening } from '../../../lab/sample-data/sample-writes.ts';
+import { startInMemory } from '../../../lab/in-memory/in-memory.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
-import { leaderOf } from '../../../projections/topics/cluster/questions.ts';
+import { leaderOf } from '../../../projections/topics/cluster/selectors.ts';
 import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
 import { TRAFFIC_CLUSTER } from '../../../projections/topics/traffic/traffic-cluster.ts';
-import { versionsNow } from '../../../projections/topics/transactions/key-home.ts';
+import { versionsNow } from '../../../projections/topics/transactions/key-lookup.ts';
 import { checkScene } from '../../../scenes/check-scene.ts';
 import { sceneFromRun } from '../../../scenes/from-run/scene-from-run.ts';
 import { playScene } from '../../../scenes/play-scene.ts';
-import { readSceneText, writeSceneText } from '../../../scenes/scene-text.ts';
+import { readSceneText, writeSceneText } from '../../../scenes/scene-yaml.ts';
 import { stepWords } from '../../../scenes/scene-words.ts';
 import { actionsOf } from '../../../sim/actions.ts';
 import { ODD_WORDS, playFreely } from '../../../testing/harness/drivers/free-player.ts';
 import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
-import { firstVisit } from '../../../testing/harness/drivers/visitor.ts';
+import { firstVisit } from '../../../testing/harness/drivers/new-user.ts';
 import { sampled } from '../../../testing/harness/whole-matrix.ts';
 
 const ASKED = process.env['LOOM_LESSON_RUNS'];
@@ -25,10 +25,10 @@ const FIRST_SEED = Number(process.env['LOOM_SEED'] ?? 1);
 const SEEDS = Array.from({ length: Number(ASKED ?? sampled(3, 50)) }, (_, i) => FIRST_SEED + i);
 const SLOW = { timeout: 120_000 };
 
-const leadersIn = ({ world }: Lab): unknown =>
+const leadersIn = ({ world }: ClusterLab): unknown =>
   mapRegions(world).map(({ id, from }) => [from, leaderOf(world, id)?.store]);
 
-const keysIn = ({ world }: Lab): unknown => [
+const keysIn = ({ world }: ClusterLab): unknown => [
   mapRegions(world).flatMap(({ id }) => world.regions[id]?.data),
   versionsNow(world).flatMap(({ key, writes }) => {
     const newest = writes.find(({ writeType }) => writeType === 'Put' || writeType === 'Delete');
@@ -37,13 +37,13 @@ const keysIn = ({ world }: Lab): unknown => [
 ];
 
 /** The requests that the story and the lesson's “doing” line describe. */
-const requestsIn = ({ conductor }: Lab): string[] =>
+const requestsIn = ({ conductor }: ClusterLab): string[] =>
   actionsOf(conductor.commands).flatMap(({ own }) =>
     own.flatMap(({ command }) => (command.type === 'request' ? command.request.type : [])),
   );
 
 /** Makes the lesson, reads it back from YAML, plays it, and checks what every such lesson promises. */
-async function lessonOf(run: Lab) {
+async function lessonOf(run: ClusterLab) {
   const made = await sceneFromRun(run.conductor.recording(), { id: 'mine' });
   if (!made.ok) throw new Error(made.reason);
   const { scene, warnings } = made;

@@ -3,13 +3,13 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { LONGEST_HEADLINE } from '../../../projections/explanations/narrator/news.ts';
+import { LONGEST_HEADLINE } from '../../../projections/explanations/narrator/activity-narration.ts';
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
 import { withPds } from '../../../sim/cluster-config.ts';
 import { storyOf } from '../../../projections/explanations/story/story.ts';
 import { click, GESTURES } from '../../../testing/harness/drivers/clicks.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
-import { wrongSentences } from '../../../testing/harness/oracles/guide-oracle.ts';
+import { wrongSentences } from '../../../testing/harness/oracles/sentence-oracle.ts';
 import { isTrueLine } from '../../../testing/harness/oracles/activity-oracle.ts';
 import { NarrationOracle } from '../../../testing/harness/oracles/narration-oracle.ts';
 import { JournalFacts } from '../../../testing/harness/oracles/journal-facts.ts';

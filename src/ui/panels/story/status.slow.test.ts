@@ -5,10 +5,10 @@
 // @ci
 import { afterEach, expect, test, vi } from 'vitest';
 import { below, newRng } from '../../../base/rng.ts';
-import { LONGEST_HEADLINE } from '../../../projections/explanations/narrator/news.ts';
+import { LONGEST_HEADLINE } from '../../../projections/explanations/narrator/activity-narration.ts';
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
 import { alarmsOf } from '../../../projections/topics/status/alarms.ts';
-import { storesOf } from '../../../projections/topics/cluster/questions.ts';
+import { storesOf } from '../../../projections/topics/cluster/selectors.ts';
 import {
   regionStatus,
   type RegionStatus,
@@ -17,12 +17,12 @@ import { storeStatus } from '../../../projections/topics/cluster/store-status.ts
 import type { World } from '../../../projections/state/world.ts';
 import { statusLabel, statusPhrase } from '../../../projections/topics/status/status-words.ts';
 import { runLostMajority } from '../../../storm/lost-majority/lost-majority.ts';
-import { runToBreach } from '../../../storm/profiles/kinds.ts';
+import { runToViolation } from '../../../storm/profiles/kinds.ts';
 import { Storm } from '../../../storm/run/storm-run.ts';
 import { runSwarmOnce } from '../../../storm/mixed/mixed-storm.ts';
 import { StatusOracle } from '../../../testing/harness/oracles/status-oracle.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
-import { stateOf } from '../../screens/what-if/what-if-model.ts';
+import { clusterStateOf } from '../../screens/what-if/what-if-model.ts';
 import { sampled } from '../../../testing/harness/whole-matrix.ts';
 
 const STORMS = Number(process.env['LOOM_STATUS_STORMS'] ?? sampled(4, 10));
@@ -44,7 +44,7 @@ const KINDS: readonly (readonly [number, (seed: number) => Promise<unknown>])[] 
   ...PROFILES.map((profile) => {
     const isWide = ['raft', 'members', 'regions'].includes(profile);
     const run = (seed: number) =>
-      runToBreach({ seed, profile, seconds: 15, stores: isWide || seed % 3 === 0 ? 5 : 3 });
+      runToViolation({ seed, profile, seconds: 15, stores: isWide || seed % 3 === 0 ? 5 : 3 });
     return [3, run] as const;
   }),
   [12, (seed) => runSwarmOnce(seed, [])],
@@ -115,7 +115,7 @@ const READERS: Readonly<Record<string, Reader>> = {
   },
   'what if': {
     isAboutCluster: true,
-    read: (world) => stateOf(world).words,
+    read: (world) => clusterStateOf(world).words,
     claims: {
       starting: BAND_NOBODY,
       absent: BAND_NOBODY,
@@ -196,9 +196,9 @@ async function checkMoment(
     checkReaders(world, region, place, tally);
   }
   const isStopped = regions.some((region) => regionStatus(world, region).kind === 'no-majority');
-  const { what, kind: told } = narrate(world, world.at);
+  const { what, kind } = narrate(world, world.at);
   if (what.length > LONGEST_HEADLINE) tally.wrong.push(`${moment}: "${what}" is too long`);
-  if (isStopped !== (told === 'stopped'))
+  if (isStopped !== (kind === 'stopped'))
     tally.wrong.push(`${moment}: the guide is wrong about stopped Regions`);
   for (const store of storesOf(world)) {
     const { kind } = storeStatus(world, store);

@@ -3,43 +3,47 @@
 
 import { useState, type ReactNode } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
-import type { Claim } from '../../../projections/explanations/narrator/told.ts';
+import type { Claim } from '../../../projections/explanations/narrator/narration.ts';
 import { storyOf, type StoryRow } from '../../../projections/explanations/story/story.ts';
 import { shortClock } from '../../../projections/state/format.ts';
-import { leadTo } from '../../actions/lead-to.ts';
+import { showMoment } from '../../actions/show-moment.ts';
 import { openWhatIf } from '../../actions/open-what-if.ts';
 import { askWhy } from '../../actions/open-why.ts';
 import { canUndo, undoAction } from '../../actions/undo.ts';
 import { Button } from '../../components/button.tsx';
 import { unbroken } from '../../drawing/words.ts';
 import { withCommandKey } from '../../navigation/keys.ts';
-import { useIsPast, useLive, useLiveModel, useLooking } from '../../state/cluster/live.ts';
+import { useIsPast, useLive, useLiveModel, usePastView } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { voiceAt } from '../../state/lesson/scene-voice.ts';
+import { perspectiveAt } from '../../state/lesson/scene-perspective.ts';
 import type { Selection } from '../../state/selection/viewer-store.ts';
 import { useBrokenInvariants } from '../../state/view/use-violations.ts';
 
 const NO_CLAIMS: readonly Claim[] = [];
 
-function useStory(told = NO_CLAIMS): StoryRow[] {
+function useStory(claims = NO_CLAIMS): StoryRow[] {
   const broken = useBrokenInvariants();
   const scene = useScene();
   return useLiveModel(
     (world) =>
-      storyOf(world, { broken, told, voiceAt: (at, command) => voiceAt(scene, at, command) }),
-    [broken, scene, told],
+      storyOf(world, {
+        broken,
+        claims,
+        perspectiveAt: (at, command) => perspectiveAt(scene, at, command),
+      }),
+    [broken, scene, claims],
   );
 }
 
 const newestOwn = (rows: readonly StoryRow[]): StoryRow | undefined =>
   rows.find(({ own }) => own.length > 0);
 
-/** `told` holds the claims that the headline above the list already makes. */
-export function StoryList({ told }: { readonly told?: readonly Claim[] }): ReactNode {
+/** `claims` holds the claims that the headline above the list already makes. */
+export function StoryList({ claims }: { readonly claims?: readonly Claim[] }): ReactNode {
   const live = useLive();
   // In the past, the row that was just chosen must not disappear because the headline now covers it.
-  const rows = useStory(useIsPast() ? undefined : told);
-  const shownAt = useLooking()?.at;
+  const rows = useStory(useIsPast() ? undefined : claims);
+  const shownAt = usePastView()?.at;
   const [chosen, choose] = useState<number | null>(null);
   const current =
     rows.find(({ at, record }) => record === chosen && at === (shownAt ?? live.source.liveAt())) ??
@@ -90,9 +94,9 @@ function Row({ row, isCurrent, isNewest, onChoose }: RowProps): ReactNode {
   const { kind, at, text, own } = row;
   const first = own[0] && { at, command: own[0] };
   const subject = isCurrent ? subjectOf(row) : null;
-  const lead = (): void => {
+  const jump = (): void => {
     onChoose?.();
-    leadTo(live, at);
+    showMoment(live, at);
   };
   return (
     <li data-kind={kind} aria-current={isCurrent || undefined}>
@@ -101,12 +105,12 @@ function Row({ row, isCurrent, isNewest, onChoose }: RowProps): ReactNode {
         type="button"
         className="story-moment"
         aria-label={paragraph([shortClock(at), text])}
-        onClick={lead}
+        onClick={jump}
       >
         <time>{shortClock(at)}</time>
       </button>
       <div>
-        <span className="story-words" aria-hidden="true" onClick={lead}>
+        <span className="story-words" aria-hidden="true" onClick={jump}>
           {kind === 'setup' && !isCurrent ? t('setup') : unbroken(text)}
         </span>
         <span className="story-links">

@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { familyOf } from '../../../projections/pictures/views/names.ts';
 import { Button } from '../../components/button.tsx';
-import { later } from '../../components/later.ts';
+import { lazily } from '../../components/lazy-component.ts';
 import { Loading } from '../../components/loading.tsx';
 import { Phrased } from '../../components/phrased.tsx';
 import { WholeLines } from '../../components/whole-lines.tsx';
@@ -15,11 +15,11 @@ import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useNarration } from '../../state/view/use-narration.ts';
 import { useView } from '../../state/view/use-view.ts';
 import { VIEW_PARTS } from '../../views/view-components.tsx';
-import { NextStep } from './next-step.tsx';
+import { NextStep } from './next-step-buttons.tsx';
 import { NewestAction, StoryList } from './story-list.tsx';
 import { WatchedNote } from './watched-note.tsx';
 
-const ClassicCases = later(() => import('./steps-next.tsx'), 'ClassicCases');
+const ClassicCases = lazily(() => import('./step-table-buttons.tsx'), 'ClassicCases');
 
 export function StoryPanel(): ReactNode {
   const { what, then, claims } = useNarration();
@@ -39,7 +39,7 @@ export function StoryPanel(): ReactNode {
         {note !== null && <WatchedNote note={note} />}
         <div ref={head}>
           {/* A figure's own verdict is the explanation. */}
-          <Words what={what} then={isFigure ? null : then} isHeld={isHeld} />
+          <HeadlineText what={what} then={isFigure ? null : then} isHeld={isHeld} />
           {ViewPanel === undefined && (
             <div
               className="next-step"
@@ -61,7 +61,7 @@ export function StoryPanel(): ReactNode {
             }
             onPointerLeave={() => head.current?.removeAttribute('style')}
           >
-            <StoryList told={claims} />
+            <StoryList claims={claims} />
           </div>
         )}
         {view === 'steps' && ViewPanel === undefined && note === null && (
@@ -88,7 +88,7 @@ export function StoryPanel(): ReactNode {
   );
 }
 
-interface WordsProps {
+interface HeadlineTextProps {
   readonly what: string;
   readonly then: string | null;
   /** Whether the pointer is on a button below, in which case the text keeps its height. */
@@ -98,7 +98,7 @@ interface WordsProps {
 /** Font scales for fitting longer text into the fixed height. If even the smallest is too large, the button moves. */
 const SIZES = [1, 0.93, 0.87];
 
-function Words({ what, then, isHeld }: WordsProps) {
+function HeadlineText({ what, then, isHeld }: HeadlineTextProps) {
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const box = ref.current;

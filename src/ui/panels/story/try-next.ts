@@ -7,12 +7,12 @@ import type { RegionId } from '../../../tikv/ids.ts';
 import { recoveryWithout } from '../../actions/lost-majority.ts';
 import { clusterChanges } from '../../actions/table/cluster-changes.ts';
 import { recoveryEntries } from '../../actions/table/replica-actions.ts';
-import { section } from '../../actions/table/thing-action.ts';
-import type { Entry } from '../../actions/table/thing-action.ts';
+import { section } from '../../actions/table/entity-action.ts';
+import type { ActionDef } from '../../actions/table/entity-action.ts';
 import { nextStep } from '../../../projections/explanations/actions/next-step.ts';
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
-import type { Told } from '../../../projections/explanations/narrator/told.ts';
-import { printWish } from '../../../lab/commands/print-wish.ts';
+import type { Narration } from '../../../projections/explanations/narrator/narration.ts';
+import { printTry } from '../../../lab/commands/print-try-request.ts';
 import { runLine } from '../../actions/tools.ts';
 import { trafficLoad } from '../../../projections/topics/traffic/loads.ts';
 import { challengeBan } from '../../state/lesson/referee-store.ts';
@@ -20,17 +20,17 @@ import { challengeBan } from '../../state/lesson/referee-store.ts';
 export function tryNext(
   world: World,
   region: RegionId,
-  told: Told = narrate(world, world.at),
+  narration: Narration = narrate(world, world.at),
 ): Action | undefined {
-  const offered = (entry: Entry | null): Action | undefined =>
+  const offered = (entry: ActionDef | null): Action | undefined =>
     section({ type: 'region', region }, { place: 'own', section: 'now' }, { next: entry }).find(
       (action) => action.unavailable === undefined && challengeBan(world, action) === null,
     );
-  const step = nextStep(world, told);
+  const step = nextStep(world, narration);
   if (step !== null) {
     const { label } = step;
     if ('command' in step) return offered({ label, icon: 'play', commands: [step.command] });
-    const line = printWish(step.wish);
+    const line = printTry(step.request);
     return offered({
       label,
       icon: 'play',
@@ -40,7 +40,8 @@ export function tryNext(
   }
   if (recoveryWithout(world, ['destroyed']) !== null)
     return offered(recoveryEntries(world)['recover'] ?? null);
-  if (told.kind === 'data-lost') return offered(recoveryEntries(world)['show-recovery'] ?? null);
+  if (narration.kind === 'data-lost')
+    return offered(recoveryEntries(world)['show-recovery'] ?? null);
   // Between two traffic steps, a button that stops the load would catch the next click.
   if (
     trafficLoad(world) !== null ||

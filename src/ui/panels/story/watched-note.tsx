@@ -15,7 +15,7 @@ import { closeSide } from '../../state/selection/panels.ts';
 export function WatchedNote({ note }: { readonly note: RunNote }): ReactNode {
   const live = useLive();
   const { title, text, subject, outcome, close } = note;
-  useGiveWay();
+  useCloseOnPlay();
   return (
     <section className="watched-note" aria-label={t('This run')}>
       <h2 className="small-heading">{unbroken(title)}</h2>
@@ -38,7 +38,7 @@ export function WatchedNote({ note }: { readonly note: RunNote }): ReactNode {
 }
 
 /** On a phone, the note hides the headline and half of the picture, so the sheet closes when the run starts to play. */
-function useGiveWay(): void {
+function useCloseOnPlay(): void {
   const { source } = useLive();
   useEffect(() => {
     let wasReplaying = source.looking?.replaying === true;

@@ -6,7 +6,7 @@ import { textWidth } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
 import { nodeName, series } from '../../../projections/state/format.ts';
 import type { MoveMark } from '../../../projections/state/timeline.ts';
-import { carriesLoad } from '../../../projections/topics/pd/moves.ts';
+import { movedLoad } from '../../../projections/topics/pd/moves.ts';
 import type { TimelineWindow } from '../../state/selection/timeline-window.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -44,11 +44,11 @@ export function curveLabels(
 /** PD's own moves within the window that shifted load. */
 export const pdMovesIn = ({ timeline }: World, { from, to }: TimelineWindow): MoveMark[] =>
   timeline.moves.filter(
-    (move) => move.by === 'pd' && move.at >= from && move.at <= to && carriesLoad(move),
+    (move) => move.by === 'pd' && move.at >= from && move.at <= to && movedLoad(move),
   );
 
 /** Moves closer than this many pixels, the width of the shortest label, share one label. */
-const LEAST_GAP = 32;
+const MIN_GAP = 32;
 
 export interface MoveLabel {
   /** The label ends here, just before its first move. */
@@ -60,7 +60,7 @@ export interface MoveLabel {
 
 export function moveLabels(moves: readonly MoveMark[], layout: TimelineLayout): MoveLabel[] {
   const xs = moves.map(({ at }) => layout.x(at));
-  const firsts = xs.flatMap((x, i) => (x - (xs[i - 1] ?? -Infinity) >= LEAST_GAP ? i : []));
+  const firsts = xs.flatMap((x, i) => (x - (xs[i - 1] ?? -Infinity) >= MIN_GAP ? i : []));
   return firsts.map((first, i) => {
     const { at, part, to } = must(moves[first], 'a move');
     const count = (firsts[i + 1] ?? moves.length) - first;

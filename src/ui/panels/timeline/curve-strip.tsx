@@ -1,12 +1,12 @@
 // Renders the traffic charts below the picture, on screens that have no timeline.
 
 import type { CSSProperties, ReactNode } from 'react';
-import { later } from '../../components/later.ts';
+import { lazily } from '../../components/lazy-component.ts';
 import { Loading } from '../../components/loading.tsx';
 import { typeScale, useSize } from '../../components/use-size.ts';
 
 // Untranslated: This is the name of an export.
-export const Curves = later(() => import('./curves.tsx'), 'Curves');
+export const Curves = lazily(() => import('./curves-chart.tsx'), 'Curves');
 
 interface Props {
   readonly phone: boolean;

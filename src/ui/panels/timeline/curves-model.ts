@@ -6,7 +6,7 @@ import type { TrafficSecond } from '../../../projections/state/traffic.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
 import { timelineWindow, type TimelineWindow } from '../../state/selection/timeline-window.ts';
-import type { Rows, TimelineLayout } from './timeline-layout.ts';
+import type { TimelineRows, TimelineLayout } from './timeline-layout.ts';
 
 const MINUTE: Micros = 60 * SECOND;
 
@@ -33,7 +33,7 @@ export interface Plot {
   readonly foot: number;
 }
 
-export interface CurveRows extends Rows {
+export interface CurveRows extends TimelineRows {
   readonly done: Plot;
   readonly time: Plot;
 }
@@ -56,7 +56,7 @@ export function curveRows(height: number): CurveRows {
 }
 
 /** The latency axis reaches at least this high, so that a healthy cluster's jitter does not look like a problem. */
-const LEAST_TOP: Micros = 400_000;
+const MIN_TIME_SCALE: Micros = 400_000;
 
 export interface CurvePaths {
   readonly done: string;
@@ -78,7 +78,7 @@ export function curvePaths(
     1,
     ...seconds.flatMap((it) => [it.done, it.wanted, it.failed]),
   ]);
-  const timeY = scaleOf(rows.time, [LEAST_TOP, ...seconds.map(({ median }) => median ?? 0)]);
+  const timeY = scaleOf(rows.time, [MIN_TIME_SCALE, ...seconds.map(({ median }) => median ?? 0)]);
   const x = (second: number): string => layout.x(second * SECOND).toFixed(1);
   const steps = (yOf: (second: TrafficSecond) => number | null): string => {
     let reached = -1;
@@ -114,17 +114,17 @@ function scaleOf({ top, foot }: Plot, values: readonly number[]): (value: number
   return (value) => Math.round(10 * (foot - ((foot - top) * value) / most)) / 10;
 }
 
-interface WantedLabel {
+interface DemandLabel {
   readonly words: string;
   readonly x: number;
   /** Whether the label fits after the curve. Otherwise it ends at `x`, below the curve. */
   readonly isAfter: boolean;
 }
 
-export function wantedLabel(
+export function demandLabel(
   last: TrafficSecond | undefined,
   layout: TimelineLayout,
-): WantedLabel | null {
+): DemandLabel | null {
   if (last === undefined || last.wanted === 0) return null;
   const words = t('{count, number} wanted', { count: last.wanted });
   // The playhead is within the next second.

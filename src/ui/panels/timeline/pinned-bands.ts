@@ -2,12 +2,12 @@
 // that cross all bands.
 
 import type { Bytes } from '../../../base/bytes.ts';
-import type { Transaction } from '../../../projections/state/mvcc.ts';
+import type { TrackedTxn } from '../../../projections/state/mvcc.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { locksIn } from '../../../projections/topics/transactions/transaction.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import type { TimelineWord } from './timeline-commands.tsx';
+import type { TimelineLabel } from './timeline-commands.tsx';
 import type { TimelineWindow } from '../../state/selection/timeline-window.ts';
 import { t } from '../../../language/translate.ts';
 
@@ -27,7 +27,7 @@ export interface PinnedTimeline {
   readonly bands: readonly PinnedBand[];
   readonly commits: readonly { readonly key: string; readonly at: Micros }[];
   /** The label of the latest commit point. */
-  readonly words: readonly TimelineWord[];
+  readonly words: readonly TimelineLabel[];
 }
 
 /** A transfer takes about a second. */
@@ -60,10 +60,10 @@ export function pinnedTimeline(
   };
 }
 
-const rowOf = (txn: Transaction, name: Bytes) => txn.keys.find(({ key }) => key === name);
+const rowOf = (txn: TrackedTxn, name: Bytes) => txn.keys.find(({ key }) => key === name);
 
 /** A band for each value, from its commit to the next one. */
-function valuesOf(list: readonly Transaction[], key: Bytes, row: number): PinnedBand[] {
+function valuesOf(list: readonly TrackedTxn[], key: Bytes, row: number): PinnedBand[] {
   const changes = list
     .flatMap((txn) => {
       const held = rowOf(txn, key);
@@ -84,7 +84,7 @@ function valuesOf(list: readonly Transaction[], key: Bytes, row: number): Pinned
   }));
 }
 
-function locksOf(list: readonly Transaction[], key: Bytes, row: number, now: Micros): PinnedBand[] {
+function locksOf(list: readonly TrackedTxn[], key: Bytes, row: number, now: Micros): PinnedBand[] {
   const spans = list.flatMap((txn) => {
     const held = rowOf(txn, key);
     return held === undefined ? [] : locksIn(held).map((span) => ({ txn, ...span }));

@@ -6,11 +6,11 @@ import { t } from '../../../language/translate.ts';
 import { shortClock } from '../../../projections/state/format.ts';
 import { useFrameAndLayout, useIsPast, useLive, useLiveModel } from '../../state/cluster/live.ts';
 import { setChanged } from '../../drawing/set-changed.ts';
-import { around, type Extent } from './timeline-layout.ts';
-import type { Place } from './timeline-model.ts';
+import { extentAround, type Extent } from './timeline-layout.ts';
+import type { TimelineFrame } from './timeline-model.ts';
 
 /** Shades the part of the past that is no longer retained. */
-export function Gone({ layout, rows }: Place) {
+export function DiscardedPast({ layout, rows }: TimelineFrame) {
   const { lookBack } = useLive().source;
   const kept = useLiveModel(() => lookBack.begins(), [lookBack]);
   if (kept <= layout.window.from) return null;
@@ -30,7 +30,7 @@ export function Gone({ layout, rows }: Place) {
 }
 
 /** The x position of the present while the user views the past, or null if it is out of view. */
-export function useNowMark({ layout }: Place): number | null {
+export function useNowMark({ layout }: TimelineFrame): number | null {
   const isPast = useIsPast();
   return useLiveModel(
     (_, now) => (isPast && now <= layout.window.to ? Math.round(layout.x(now)) : null),
@@ -41,10 +41,15 @@ export function useNowMark({ layout }: Place): number | null {
 const isUnder = (discs: readonly Extent[], x: number, half: number): boolean =>
   discs.some(({ from, to }) => x + half > from && x - half < to);
 
-export function Now({ x, layout, rows, discs }: Place & { x: number; discs: readonly Extent[] }) {
+export function NowMark({
+  x,
+  layout,
+  rows,
+  discs,
+}: TimelineFrame & { x: number; discs: readonly Extent[] }) {
   const word = useRef<SVGTextElement>(null);
   useFrameAndLayout((shown) => {
-    const taken = [...discs, around(layout.x(shown), 9)];
+    const taken = [...discs, extentAround(layout.x(shown), 9)];
     const after = Math.max(...taken.map(({ to }) => to)) + 13;
     const place = isUnder(taken, x, 13) ? Math.min(after, layout.right + 2) : x;
     setChanged(word.current, 'x', place.toFixed(0));
@@ -61,7 +66,11 @@ export function Now({ x, layout, rows, discs }: Place & { x: number; discs: read
 }
 
 /** The playhead's cap is hidden where it would overlap a numbered mark. */
-export function Playhead({ layout, rows, discs }: Place & { readonly discs: readonly Extent[] }) {
+export function Playhead({
+  layout,
+  rows,
+  discs,
+}: TimelineFrame & { readonly discs: readonly Extent[] }) {
   const ref = useRef<SVGGElement>(null);
   useFrameAndLayout((now) => {
     const x = layout.x(now);

@@ -7,9 +7,9 @@ import { vocabularyOf } from '../../../lab/conditions/vocabulary.ts';
 import { t } from '../../../language/translate.ts';
 import { newWorld } from '../../../projections/state/world.ts';
 import { mistakeWords } from '../../../projections/topics/wording/expression-mistake-words.ts';
-import { runUntil, useRunOn } from '../../actions/run-on.ts';
+import { runUntil, useRunUntil } from '../../actions/run-to-event.ts';
 import { Button } from '../../components/button.tsx';
-import { Window } from '../../components/window.tsx';
+import { Modal } from '../../components/modal.tsx';
 import { useLive } from '../../state/cluster/live.ts';
 
 // Untranslated: these are expressions.
@@ -31,12 +31,12 @@ function problemOf(text: string): string | null {
   return t('{mistake} (character {place})', { mistake: mistakeWords(mistake), place: from + 1 });
 }
 
-const close = (): void => useRunOn.setState({ isAsking: false });
+const close = (): void => useRunUntil.setState({ isAsking: false });
 
 export function RunUntil() {
   const live = useLive();
-  const text = useRunOn(({ condition }) => condition);
-  const setText = (condition: string): void => useRunOn.setState({ condition });
+  const text = useRunUntil(({ condition }) => condition);
+  const setText = (condition: string): void => useRunUntil.setState({ condition });
   const [known] = useState(() => EXAMPLES.filter((example) => problemOf(example) === null));
   const problem = problemOf(text);
   const isReady = problem === null && text.trim() !== '';
@@ -48,7 +48,7 @@ export function RunUntil() {
     void runUntil(live, text.trim());
   };
   return (
-    <Window onClose={close} title={t('Run until this is true')} className="dialog-narrow">
+    <Modal onClose={close} title={t('Run until this is true')} className="dialog-narrow">
       <form onSubmit={run}>
         <div className="until-line">
           <input
@@ -78,6 +78,6 @@ export function RunUntil() {
           ))}
         </ul>
       </form>
-    </Window>
+    </Modal>
   );
 }

@@ -15,15 +15,15 @@ import { openSlowest } from '../../actions/open-slowest.ts';
 import { useLive } from '../../state/cluster/live.ts';
 import { stepInRow } from './step-in-row.ts';
 import { px } from './timeline-layout.ts';
-import type { Place } from './timeline-model.ts';
+import type { TimelineFrame } from './timeline-model.ts';
 import { SECOND } from '../../../tikv/ids.ts';
 
-interface Props extends Place {
+interface Props extends TimelineFrame {
   readonly seconds: readonly TrafficSecond[];
 }
 
 /** A second tap within this many pixels counts as a tap on the same second. */
-const FINGER = 16;
+const TAP_RADIUS = 16;
 
 function linesOf({ second, done, wanted, failed, median, p99 }: TrafficSecond): string[] {
   const counts = t(
@@ -62,7 +62,7 @@ export function SecondPicker({ seconds, layout, rows }: Props): ReactNode {
   };
   const click = (event: MouseEvent<HTMLElement>): void => {
     const x = placeOf(event);
-    if (shown && (!isTouch || Math.abs(layout.x((shown.second + 0.5) * SECOND) - x) < FINGER))
+    if (shown && (!isTouch || Math.abs(layout.x((shown.second + 0.5) * SECOND) - x) < TAP_RADIUS))
       return openSlowest(live, shown);
     // Touch has no hover, so the first tap shows the figures until focus moves on.
     event.currentTarget.focus();
@@ -73,7 +73,7 @@ export function SecondPicker({ seconds, layout, rows }: Props): ReactNode {
     event.stopPropagation();
     point(event);
   };
-  const keyed = (event: KeyboardEvent): void => {
+  const onKeyDown = (event: KeyboardEvent): void => {
     const next = stepInRow(seconds, current, event.key);
     if (event.key === 'Enter') openSlowest(live, current);
     else if (next === undefined) return;
@@ -109,14 +109,14 @@ export function SecondPicker({ seconds, layout, rows }: Props): ReactNode {
         onMouseDown={(event) => event.preventDefault()}
         onFocus={() => choose(chosen ?? last.second)}
         onBlur={() => choose(null)}
-        onKeyDown={keyed}
+        onKeyDown={onKeyDown}
       />
       {shown !== undefined && <Readout of={shown} isTouch={isTouch} layout={layout} rows={rows} />}
     </>
   );
 }
 
-interface ReadoutProps extends Place {
+interface ReadoutProps extends TimelineFrame {
   readonly of: TrafficSecond;
   readonly isTouch: boolean;
 }

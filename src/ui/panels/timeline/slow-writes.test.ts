@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import type { WriteMark } from '../../../projections/state/timeline.ts';
-import { hasCommandSince, slowWrites, storyStart, writeInQuestion } from './slow-writes.ts';
+import { hasCommandSince, slowWrites, storyStart, latestProblemWrite } from './slow-writes.ts';
 
 const write = (op: number, fromMs: number, ms: number, outcome = 'ok'): WriteMark => ({
   op,
@@ -26,8 +26,8 @@ test('all writes that wait for the same outage are slow', () => {
 
 test('the question is about the last write that was slow or went wrong', () => {
   const writes = [write(1, 0, 9000, 'failed'), write(2, 100, 900), write(3, 9500, 50)];
-  expect(writeInQuestion(writes, slowWrites(writes))?.op).toBe(1);
-  expect(writeInQuestion(writes.slice(2), new Set())).toBeNull();
+  expect(latestProblemWrite(writes, slowWrites(writes))?.op).toBe(1);
+  expect(latestProblemWrite(writes.slice(2), new Set())).toBeNull();
 });
 
 test('a write during an election lasts from its start in the journal to its answer there', async () => {
@@ -36,7 +36,7 @@ test('a write during an election lasts from its start in the journal to its answ
   await runAll(lab, ['wait 3s', 'put b 1', 'wait 1s', 'kill leader', 'wait 200ms', 'put a 1']);
   await runAll(lab, ['wait 4s']);
   const { writes, faults } = lab.world.timeline;
-  const asked = writeInQuestion(writes, slowWrites(writes));
+  const asked = latestProblemWrite(writes, slowWrites(writes));
   if (asked === null) throw new Error('no write was slow');
   const at = (type: string) => records.findLast(({ event }) => event.type === type)?.at;
   expect(asked).toMatchObject({

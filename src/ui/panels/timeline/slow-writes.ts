@@ -2,7 +2,7 @@
 
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { commandMark } from '../../../projections/topics/commands/all.ts';
+import { commandMark } from '../../../projections/topics/commands/command-words.ts';
 import type { WriteMark } from '../../../projections/state/timeline.ts';
 import type { World } from '../../../projections/state/world.ts';
 
@@ -52,7 +52,7 @@ export function slowWrites(writes: readonly WriteMark[]): ReadonlySet<number> {
 }
 
 /** The most recently ended write that was slow or did not succeed. */
-export function writeInQuestion(
+export function latestProblemWrite(
   writes: readonly WriteMark[],
   slow: ReadonlySet<number>,
 ): EndedWrite | null {

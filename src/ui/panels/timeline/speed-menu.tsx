@@ -4,7 +4,7 @@ import { DropdownMenu } from 'radix-ui';
 import type { KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { isFollowing } from '../../actions/playground.ts';
-import { menuActions } from '../../actions/table/table.ts';
+import { menuActions } from '../../actions/table/action-table.ts';
 import { ActionList } from '../action-bar/action-menu.tsx';
 import { useActions } from '../action-bar/use-actions.ts';
 import { Button } from '../../components/button.tsx';
@@ -47,7 +47,7 @@ const ARROWS: Readonly<Record<string, 1 | -1>> = { ArrowLeft: -1, ArrowRight: 1 
 function SpeedSlider() {
   const session = useSession();
   const { speed } = useSessionState();
-  const keyed = (event: KeyboardEvent): void => {
+  const onKeyDown = (event: KeyboardEvent): void => {
     const by = ARROWS[event.key];
     if (by !== undefined && event.target === event.currentTarget)
       session.setSpeed(stepped(speed, by));
@@ -56,7 +56,7 @@ function SpeedSlider() {
     <DropdownMenu.Item
       className="speed-entry"
       onSelect={(event) => event.preventDefault()}
-      onKeyDown={keyed}
+      onKeyDown={onKeyDown}
     >
       <span aria-live="polite">{secondWords(speed)}</span>
       <Slider

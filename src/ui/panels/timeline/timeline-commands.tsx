@@ -5,10 +5,10 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { openWhatIf } from '../../actions/open-what-if.ts';
 import { textWidth } from '../../../language/text-width.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
-import { around, placeTexts, px, type Extent, type Rows } from './timeline-layout.ts';
+import { extentAround, placeTexts, px, type Extent, type TimelineRows } from './timeline-layout.ts';
 import type { CommandModel, PartProps } from './timeline-model.ts';
 
-export interface TimelineWord {
+export interface TimelineLabel {
   readonly key: string;
   readonly at: Micros;
   readonly text: string;
@@ -17,7 +17,7 @@ export interface TimelineWord {
 
 interface LabelsProps extends PartProps {
   /** Extra labels to place among those of the commands. */
-  readonly more: readonly TimelineWord[];
+  readonly more: readonly TimelineLabel[];
   /** Other things in this row that labels must avoid, besides the playhead. */
   readonly obstacles: readonly Extent[];
   readonly size: number;
@@ -28,33 +28,33 @@ interface LabelsProps extends PartProps {
 /** Labels move out of the playhead's way in steps of this many pixels. */
 const HEAD_STEP = 4;
 /** The maximum number of labels that can fit. */
-const MOST_LABELS = 24;
+const LABELS_MAX = 24;
 
 /** Clicking a command opens What if. Keyboard users get the same from the story list or the `I` key. */
 export function Labels({ model, layout, rows, more, obstacles, size, leads }: LabelsProps) {
   const { session } = useLive();
   const head = useModel((_, now) => Math.round(layout.x(now) / HEAD_STEP) * HEAD_STEP, [layout]);
-  const words = [...model.commands.slice(-MOST_LABELS), ...more];
+  const words = [...model.commands.slice(-LABELS_MAX), ...more];
   const places = placeTexts(
     words.map(({ key, at, text }) => ({ key, x: layout.x(at), width: textWidth(text, size) })),
     { from: leads ? layout.left : Math.min(layout.left, 32), to: layout.right },
-    leads ? obstacles : [around(head, 11), ...obstacles],
+    leads ? obstacles : [extentAround(head, 11), ...obstacles],
     { leads },
   );
   return words.map(({ key, at, text, kind }) => {
     const place = places.find((each) => each.key === key);
-    const given = model.commands.find((each) => each.key === key);
-    if (place === undefined && given === undefined) return null;
+    const issued = model.commands.find((each) => each.key === key);
+    if (place === undefined && issued === undefined) return null;
     const { x, width } = place ?? { x: layout.x(at) - 6, width: 12 };
     return (
       <span
         key={key}
         className="timeline-word"
         data-kind={kind}
-        title={given && t('What if? Change “{command}”', { command: given.text })}
+        title={issued && t('What if? Change “{command}”', { command: issued.text })}
         aria-hidden="true"
         style={{ left: px(x), width: px(width), top: px(rows.marks) }}
-        onClick={given && (() => openWhatIf(session, { at, command: given.command }))}
+        onClick={issued && (() => openWhatIf(session, { at, command: issued.command }))}
       >
         {place && text}
       </span>
@@ -82,7 +82,7 @@ export const Ticks = ({ model, layout, rows }: PartProps) => (
 interface TickProps {
   readonly kind: CommandModel['kind'];
   readonly x: number;
-  readonly rows: Rows;
+  readonly rows: TimelineRows;
 }
 
 function CommandTick({ kind, x, rows }: TickProps) {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { around, layoutTimeline, placeTexts, snapped, spread } from './timeline-layout.ts';
+import { extentAround, layoutTimeline, placeTexts, snapped, spread } from './timeline-layout.ts';
 
 const size = { width: 1040, left: 100, rightMargin: 40 };
 const layout = layoutTimeline({ from: 0, to: 16_000_000 }, size);
@@ -14,8 +14,8 @@ test('an instant and its place belong together, also where time is squeezed', ()
 });
 
 test('words never overlap, and the newest is kept', () => {
-  const wishes = [100, 110, 120, 130].map((x, i) => ({ key: `${i}`, x, width: 60 }));
-  const places = placeTexts(wishes, bounds, []);
+  const requests = [100, 110, 120, 130].map((x, i) => ({ key: `${i}`, x, width: 60 }));
+  const places = placeTexts(requests, bounds, []);
   expect(places.map((place) => place.key)).toContain('3');
   places.forEach((a, i) => {
     for (const b of places.slice(i + 1))
@@ -25,7 +25,7 @@ test('words never overlap, and the newest is kept', () => {
 
 test('words give way to the playhead', () => {
   const placed = (x: number, head: number, width: number) =>
-    placeTexts([{ key: 'kill', x, width }], bounds, [around(head, 12)])[0];
+    placeTexts([{ key: 'kill', x, width }], bounds, [extentAround(head, 12)])[0];
   expect(placed(100, 300, 60)).toMatchObject({ x: 33 });
   expect(placed(100, 60, 60)).toMatchObject({ x: 107 });
   expect(placed(100, 100, 60)).toMatchObject({ x: 88 - 60 });
@@ -35,13 +35,13 @@ test('words give way to the playhead', () => {
 test('numbered marks never overlap, stay in view, and move only if they must', () => {
   expect(spread([50, 200, 200], 26, bounds)).toEqual([50, 187, 213]);
   fc.assert(
-    fc.property(fc.array(fc.nat(400), { maxLength: 5 }), (wished) => {
+    fc.property(fc.array(fc.nat(400), { maxLength: 5 }), (preferred) => {
       const places = spread(
-        wished.toSorted((a, b) => a - b),
+        preferred.toSorted((a, b) => a - b),
         44,
         bounds,
       );
-      expect(places).toHaveLength(wished.length);
+      expect(places).toHaveLength(preferred.length);
       places.forEach((x, i) => {
         expect(x).toBeGreaterThanOrEqual((places[i - 1] ?? -44) + 43.99);
         expect(x).toBeLessThanOrEqual(400.01);
@@ -57,7 +57,7 @@ test('a touch beside a mark means the mark; elsewhere it means its own instant',
 });
 
 test('two commands of one instant read in the order in which they were given', () => {
-  const wishes = ['kill', 'restart'].map((key) => ({ key, x: 300, width: 80 }));
-  const places = placeTexts(wishes, { from: 0, to: 600 }, []).toSorted((a, b) => a.x - b.x);
+  const requests = ['kill', 'restart'].map((key) => ({ key, x: 300, width: 80 }));
+  const places = placeTexts(requests, { from: 0, to: 600 }, []).toSorted((a, b) => a.x - b.x);
   expect(places.map(({ key }) => key)).toEqual(['kill', 'restart']);
 });

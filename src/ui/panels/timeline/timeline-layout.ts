@@ -24,7 +24,7 @@ export interface TimelineSize {
   readonly rightMargin: number;
 }
 
-export interface Rows {
+export interface TimelineRows {
   /** The middle of the row of commands and numbered marks. */
   readonly marks: number;
   /** The top of the Leader row. */
@@ -38,7 +38,7 @@ export interface Rows {
   readonly axis: number | null;
 }
 
-export function rowsOf(height: number): Rows {
+export function timelineRowsOf(height: number): TimelineRows {
   if (height >= 124)
     return { marks: 18, band: 35, bandHeight: 28, writes: 85, foot: 98, axis: 102 };
   if (height < 96) return { marks: 13, band: 25, bandHeight: 20, writes: 63, foot: 77, axis: null };
@@ -47,7 +47,7 @@ export function rowsOf(height: number): Rows {
 
 const PIXELS_PER_TICK = 170;
 /** The width that an axis label needs. */
-const TICK_ROOM = 40;
+const TICK_WIDTH = 40;
 
 export function layoutTimeline(
   window: TimelineWindow,
@@ -65,7 +65,7 @@ export function layoutTimeline(
     squeezedFrom === undefined
       ? []
       : niceTicks(squeezedFrom, to, 2)
-          .filter((tick) => scale(tick) > bend + TICK_ROOM)
+          .filter((tick) => scale(tick) > bend + TICK_WIDTH)
           .slice(-1);
   const ticks = [...even, ...squeezed]
     .filter((tick) => tick % (SECOND / 10) === 0)
@@ -96,7 +96,7 @@ export interface Extent {
   readonly to: number;
 }
 
-export const around = (x: number, half: number): Extent => ({ from: x - half, to: x + half });
+export const extentAround = (x: number, half: number): Extent => ({ from: x - half, to: x + half });
 
 /** Placement within a row is one-dimensional, so the placer gets boxes that are one unit high. */
 export const boxOver = ({ from, to }: Extent): Box => ({
@@ -106,7 +106,7 @@ export const boxOver = ({ from, to }: Extent): Box => ({
   height: 1,
 });
 
-interface TextWish {
+interface LabelRequest {
   readonly key: string;
   readonly x: number;
   readonly width: number;
@@ -116,18 +116,18 @@ const GAP = 7;
 
 /** Places labels left of their mark, or else right of it, newest first. With `leads`, all try the right side first. */
 export function placeTexts(
-  wishes: readonly TextWish[],
+  requests: readonly LabelRequest[],
   bounds: Extent,
   obstacles: readonly Extent[],
   { leads = false } = {},
 ) {
-  const taken = [...obstacles, ...wishes.map(({ x }) => around(x, GAP - 2))];
+  const taken = [...obstacles, ...requests.map(({ x }) => extentAround(x, GAP - 2))];
   const placer = new Placer(boxOver(bounds), taken.map(boxOver));
-  const leading = (leads ? wishes.toReversed() : []).flatMap(
+  const leading = (leads ? requests.toReversed() : []).flatMap(
     ({ key, x, width }) =>
-      placer.place([{ key, width, height: 1 }], beside(boxOver(around(x, 0)), 'right')) ?? [],
+      placer.place([{ key, width, height: 1 }], beside(boxOver(extentAround(x, 0)), 'right')) ?? [],
   );
-  return wishes.toReversed().flatMap(({ key, x, width }) => {
+  return requests.toReversed().flatMap(({ key, x, width }) => {
     const placed = leading.find((each) => each.key === key);
     if (placed !== undefined) return placed;
     // A label moves aside for any obstacle on its own mark.
@@ -136,7 +136,7 @@ export function placeTexts(
     const to = Math.max(x, ...onMark.map((each) => each.to - GAP));
     const choices = [{ key, width, height: 1 }];
     // Of two labels on one mark, the later one goes right, so that they read in order.
-    const isLater = wishes.find((other) => other.x === x)?.key !== key;
+    const isLater = requests.find((other) => other.x === x)?.key !== key;
     const mark = boxOver({ from, to });
     const right = isLater ? placer.place(choices, beside(mark, 'right')) : null;
     return right ?? placer.place(choices, beside(mark, 'left', 'right')) ?? [];

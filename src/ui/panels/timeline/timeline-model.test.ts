@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { commandMark } from '../../../projections/topics/commands/all.ts';
+import { commandMark } from '../../../projections/topics/commands/command-words.ts';
 import { ringFixture } from '../../../testing/fixtures/ring-fixture.ts';
 import { splitFixture } from '../../../testing/fixtures/cluster-fixtures.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';

@@ -2,15 +2,15 @@
 // and commands.
 
 import { t } from '../../../language/translate.ts';
-import { commandMark } from '../../../projections/topics/commands/all.ts';
+import { commandMark } from '../../../projections/topics/commands/command-words.ts';
 import { duration, nodeName, series } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { bucketOf, histogram } from './histogram.ts';
-import type { Rows, TimelineLayout } from './timeline-layout.ts';
+import type { TimelineRows, TimelineLayout } from './timeline-layout.ts';
 import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
 
-export interface Band {
+export interface LeaderBand {
   readonly key: string;
   readonly from: Micros;
   /** The end time, or null if the band is ongoing. */
@@ -20,7 +20,7 @@ export interface Band {
   readonly texts: readonly string[];
 }
 
-export interface Subject {
+export interface TimelineScope {
   /** The Region to show, or null for all Regions. */
   readonly region: RegionId | null;
   readonly showsTerms: boolean;
@@ -33,14 +33,14 @@ export type CommandModel = TimelineModel['commands'][number];
 export interface PartProps {
   readonly model: TimelineModel;
   readonly layout: TimelineLayout;
-  readonly rows: Rows;
+  readonly rows: TimelineRows;
 }
 
-export type Place = Omit<PartProps, 'model'>;
+export type TimelineFrame = Omit<PartProps, 'model'>;
 
-const MOST_MARKS = 400;
+const MARKS_MAX = 400;
 
-export function timelineModel(world: World, layout: TimelineLayout, subject: Subject) {
+export function timelineModel(world: World, layout: TimelineLayout, subject: TimelineScope) {
   const { from, to } = layout.window;
   const { region, showsTerms } = subject;
   const inside = ({ at }: { readonly at: Micros }): boolean => at >= from && at <= to;
@@ -60,11 +60,11 @@ export function timelineModel(world: World, layout: TimelineLayout, subject: Sub
             votes.map(({ at }) => at),
           )
         : null,
-    splits: bordersOf(world, region).filter(inside).slice(-MOST_MARKS),
+    splits: bordersOf(world, region).filter(inside).slice(-MARKS_MAX),
     commands: world.timeline.faults
       .map((mark, i) => ({ mark, i }))
       .filter(({ mark }) => inside(mark) && !mark.continues)
-      .slice(-MOST_MARKS)
+      .slice(-MARKS_MAX)
       .map(({ mark, i }) => ({
         key: `${mark.at} ${i}`,
         ...mark,
@@ -77,7 +77,7 @@ export function timelineModel(world: World, layout: TimelineLayout, subject: Sub
 function bordersOf({ timeline }: World, named: RegionId | null) {
   const splits = timeline.splits
     .filter(({ region, made }) => named === null || region === named || made === named)
-    .slice(-MOST_MARKS)
+    .slice(-MARKS_MAX)
     .map(({ at, region, made, key, byLoad }) => ({ at, region, other: made, border: key, byLoad }));
   const merges = timeline.merges.flatMap(({ mergedAt: at, source, target }) =>
     at === null || (named !== null && named !== target.id)
@@ -100,7 +100,7 @@ export function borderWords({
       : t('R{region} split at {border}', { region, border });
 }
 
-export function timelineSays(
+export function timelineDescription(
   { bands, splits, commands }: TimelineModel,
   more: readonly { readonly text: string }[] = [],
 ): string {
@@ -142,15 +142,15 @@ export function markAt(model: TimelineModel, layout: TimelineLayout, at: Micros)
 }
 
 /** A band for each successive leader, and for each leaderless period in between. */
-function bandsOf(world: World, region: RegionId, showsTerms: boolean): Band[] {
+function bandsOf(world: World, region: RegionId, showsTerms: boolean): LeaderBand[] {
   const led = (world.timeline.terms[region] ?? []).filter((span) => span.leaderFrom !== null);
-  const bands: Band[] = [];
+  const bands: LeaderBand[] = [];
   // A Region created by a split was not leaderless before it existed.
   const born = world.timeline.splits.find(({ made }) => made === region)?.at ?? 0;
   let end: Micros = born;
   led.forEach(({ term, leader, leaderFrom, leaderTo }, i) => {
     const from = Math.max(leaderFrom ?? 0, end);
-    if (from > end) bands.push(nobodyLed(end, from, i === 0));
+    if (from > end) bands.push(leaderlessBand(end, from, i === 0));
     const next = led[i + 1]?.leaderFrom ?? null;
     const to = leaderTo ?? next;
     const until = to === null ? null : Math.max(from, next === null ? to : Math.min(to, next));
@@ -159,7 +159,7 @@ function bandsOf(world: World, region: RegionId, showsTerms: boolean): Band[] {
     bands.push({ key: `term:${term}`, from, to: until, kind: 'led', texts });
     end = until ?? Number.POSITIVE_INFINITY;
   });
-  if (end !== Number.POSITIVE_INFINITY) bands.push(nobodyLed(end, null, led.length === 0));
+  if (end !== Number.POSITIVE_INFINITY) bands.push(leaderlessBand(end, null, led.length === 0));
   return bands;
 }
 
@@ -167,23 +167,23 @@ function bandsOf(world: World, region: RegionId, showsTerms: boolean): Band[] {
  * The periods in which some Region had lost its leader. Overlapping outages share a band, which shows a duration only if
  * one Region's outage spans all of it.
  */
-function outagesOf(world: World): Band[] {
+function outagesOf(world: World): LeaderBand[] {
   const outages = mapRegions(world)
     .flatMap(({ id }) => bandsOf(world, id, false))
     .filter(({ kind }) => kind === 'nobody')
     .toSorted((a, b) => a.from - b.from);
-  const bands: Band[] = [];
+  const bands: LeaderBand[] = [];
   for (const band of outages) {
     const last = bands.at(-1);
     if (last === undefined || (last.to ?? Infinity) < band.from) bands.push(band);
     else if ((band.to ?? Infinity) > (last.to ?? Infinity))
       bands[bands.length - 1] =
-        band.from === last.from ? band : { ...nobodyLed(last.from, null, false), to: band.to };
+        band.from === last.from ? band : { ...leaderlessBand(last.from, null, false), to: band.to };
   }
   return bands;
 }
 
-function nobodyLed(from: Micros, to: Micros | null, isFirst: boolean): Band {
+function leaderlessBand(from: Micros, to: Micros | null, isFirst: boolean): LeaderBand {
   const band = { key: `from:${from}`, from, to };
   if (isFirst) return { ...band, kind: 'before', texts: [t('no leader yet')] };
   const lasted = to === null ? [] : [t('no leader for {time}', { time: duration(to - from) })];

@@ -16,14 +16,14 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { CLICK_THRESHOLD, useDrag, type DragPointer } from '../../components/use-drag.ts';
 import { typeScale } from '../../components/use-size.ts';
 import { moveByKey } from '../../actions/move-by-key.ts';
-import { setStretch, zoomBy } from '../../state/selection/timeline-stretch.ts';
-import { spanOf } from '../../state/selection/timeline-window.ts';
+import { setTimelineZoom, zoomBy } from '../../state/selection/timeline-zoom.ts';
+import { windowSpanOf } from '../../state/selection/timeline-window.ts';
 import {
   useFrame,
   useFrameAndLayout,
   useLive,
   useLiveModel,
-  useLooking,
+  usePastView,
 } from '../../state/cluster/live.ts';
 import { snapped, px, type TimelineLayout } from './timeline-layout.ts';
 import { instantsOf, markAt, type TimelineModel } from './timeline-model.ts';
@@ -64,14 +64,14 @@ export function TimelineScrub({ model, layout, children }: TimelineScrubProps) {
   const instantAt = (x: number) => snapped(layout, x, instantsOf(model));
 
   const hold = (x: number): void => {
-    if (held.current === null) setStretch({ held: window });
+    if (held.current === null) setTimelineZoom({ held: window });
     held.current = x;
     lookBack.to(instantAt(x));
   };
   const onMove = (pointer: DragPointer): void => hold(placeOf(pointer));
   const onEnd = (): void => {
     held.current = null;
-    if (source.looking === null) setStretch({ held: null });
+    if (source.looking === null) setTimelineZoom({ held: null });
   };
   const scrub = useDrag({ onStart: (event) => hold(placeOf(event)), onMove, onEnd });
   // A click on the curves chooses a second, so only a drag scrubs there.
@@ -92,7 +92,7 @@ export function TimelineScrub({ model, layout, children }: TimelineScrubProps) {
           ? x - layout.right + EDGE
           : 0;
     if (past === 0 || (past > 0 && source.liveAt() <= window.to)) return;
-    const span = spanOf(window);
+    const span = windowSpanOf(window);
     const by = Math.round(span * PER_FRAME * Math.max(-1, Math.min(1, past / (2 * EDGE))));
     const least = Math.min(window.from, Math.max(0, lookBack.begins() - span / 8));
     const from = Math.min(
@@ -100,7 +100,7 @@ export function TimelineScrub({ model, layout, children }: TimelineScrubProps) {
       Math.max(least, source.liveAt() - span / 2),
     );
     if (from === window.from) return;
-    setStretch({ held: { from, to: from + span } });
+    setTimelineZoom({ held: { from, to: from + span } });
     lookBack.to(layout.at(x));
   });
   return (
@@ -114,14 +114,14 @@ export function TimelineScrub({ model, layout, children }: TimelineScrubProps) {
       onWheel={({ deltaY }) => zoomBy(deltaY < 0 ? 1 : -1, source.liveAt())}
     >
       {children}
-      <Pointed at={pointed} model={model} layout={layout} />
+      <HoverLabel at={pointed} model={model} layout={layout} />
       <Handle layout={layout} />
     </div>
   );
 }
 
 /** Shows the time under the pointer, and what happened then. */
-function Pointed({
+function HoverLabel({
   at,
   model,
   layout,
@@ -146,14 +146,14 @@ function Handle({ layout }: { layout: TimelineLayout }) {
   const { source } = useLive();
   const { lookBack } = source;
   const ref = useRef<HTMLDivElement>(null);
-  const looking = useLooking();
+  const looking = usePastView();
   const live = useLiveModel(liveTenths);
   useFrameAndLayout((now) => {
     const left = px(layout.x(now));
     // Reading a style is cheaper than parsing it again.
     if (ref.current !== null && ref.current.style.left !== left) ref.current.style.left = left;
   });
-  const keyed = (event: KeyboardEvent) => {
+  const onKeyDown = (event: KeyboardEvent) => {
     if (!moveByKey(source, event.key, event.shiftKey)) return;
     event.preventDefault();
     event.stopPropagation();
@@ -175,7 +175,7 @@ function Handle({ layout }: { layout: TimelineLayout }) {
           ? t('{time} seconds, now', { time: live })
           : t('{time} seconds, {ago} ago', { time: shortClock(looking.at), ago: duration(ago) })
       }
-      onKeyDown={keyed}
+      onKeyDown={onKeyDown}
     />
   );
 }

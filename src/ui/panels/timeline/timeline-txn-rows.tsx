@@ -6,10 +6,10 @@ import { openTrace } from '../../actions/open-trace.ts';
 import { useFrameAndLayout, useLive } from '../../state/cluster/live.ts';
 import { setChanged } from '../../drawing/set-changed.ts';
 import { px, type TimelineLayout } from './timeline-layout.ts';
-import type { Place } from './timeline-model.ts';
+import type { TimelineFrame } from './timeline-model.ts';
 import type { TimelineTxn, TxnBar } from './timeline-txns.ts';
 
-interface RowsProps extends Place {
+interface RowsProps extends TimelineFrame {
   readonly txns: readonly TimelineTxn[];
 }
 

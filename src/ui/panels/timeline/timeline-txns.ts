@@ -2,9 +2,9 @@
 // waited for. The rows are rebuilt after every journal record, so they read only `World` and never search the journal.
 
 import { t } from '../../../language/translate.ts';
-import type { Transaction } from '../../../projections/state/mvcc.ts';
+import type { TrackedTxn } from '../../../projections/state/mvcc.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { besideBlockers } from '../../../projections/topics/transactions/in-sight.ts';
+import { besideBlockers } from '../../../projections/topics/transactions/visible-txns.ts';
 import { txnOf } from '../../../projections/topics/transactions/transaction.ts';
 import { txnName } from '../../../projections/topics/transactions/txn-words.ts';
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
@@ -18,7 +18,7 @@ export interface TxnBar {
   readonly isWait: boolean;
 }
 
-export interface TimelineTxn extends Pick<Transaction, 'startTs' | 'name' | 'committedAt'> {
+export interface TimelineTxn extends Pick<TrackedTxn, 'startTs' | 'name' | 'committedAt'> {
   /** The transaction's lifetime, split at each wait for a lock. The last bar is labeled with its current state. */
   readonly bars: readonly TxnBar[];
 }
@@ -27,7 +27,7 @@ export interface TimelineTxn extends Pick<Transaction, 'startTs' | 'name' | 'com
  * The time spans that the timeline can show. Once the transaction is too old for the longest span, the timeline shows
  * the cluster again.
  */
-const STRETCHES: readonly Micros[] = [SECOND, 2 * SECOND, 4 * SECOND, 8 * SECOND];
+const SPANS: readonly Micros[] = [SECOND, 2 * SECOND, 4 * SECOND, 8 * SECOND];
 const ROWS = 3;
 
 /**
@@ -41,21 +41,21 @@ export function timelineTxns(
 ): { txns: readonly TimelineTxn[]; stretch: Micros } | null {
   const txn = chosen === null ? null : txnOf(world, chosen);
   if (txn === null) return null;
-  const stretch = STRETCHES.find((each) => now - txn.begunAt < each * 0.8);
-  if (stretch === undefined) return null;
-  const isTied = (other: Transaction) =>
+  const span = SPANS.find((each) => now - txn.begunAt < each * 0.8);
+  if (span === undefined) return null;
+  const isTied = (other: TrackedTxn) =>
     [other.waits, ...other.waited].some((wait) => wait?.lockTs === txn.startTs) ||
     [txn.waits, ...txn.waited].some((wait) => wait?.lockTs === other.startTs);
-  const overlaps = (other: Transaction) =>
+  const overlaps = (other: TrackedTxn) =>
     other.begunAt <= (txn.endedAt ?? now) && (other.endedAt ?? now) >= txn.begunAt;
   const others = world.transactions.list
     .filter((other) => other !== txn && other.asked.length > 0 && overlaps(other))
     .toSorted((a, b) => Number(isTied(b)) - Number(isTied(a)) || b.startTs - a.startTs);
   const rows = besideBlockers([txn, ...others.slice(0, ROWS - 1)]);
-  return { txns: rows.map((each) => rowOf(world, each)), stretch };
+  return { txns: rows.map((each) => rowOf(world, each)), stretch: span };
 }
 
-function rowOf(world: World, txn: Transaction): TimelineTxn {
+function rowOf(world: World, txn: TrackedTxn): TimelineTxn {
   const { startTs, name, committedAt, waited, waits, endedAt } = txn;
   const bars: TxnBar[] = [];
   const add = (to: Micros | null, words = '', isWait = false): void =>

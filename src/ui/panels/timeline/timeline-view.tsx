@@ -4,7 +4,7 @@ import { memo, useMemo } from 'react';
 import { t } from '../../../language/translate.ts';
 import { Patterns } from '../../drawing/patterns.tsx';
 import { usePanels } from '../../state/selection/panels.ts';
-import { usualSpan } from '../../state/selection/timeline-window.ts';
+import { defaultSpan } from '../../state/selection/timeline-window.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useWhyMarks } from '../../state/selection/why-marks.ts';
 import { useLiveModel } from '../../state/cluster/live.ts';
@@ -14,10 +14,15 @@ import { histogramPath } from './histogram.ts';
 import { LeaderRow } from './leader-row.tsx';
 import { PINNED_SPAN, pinnedTimeline } from './pinned-bands.ts';
 import { PinnedBands } from './pinned-timeline.tsx';
-import { Gone, Now, Playhead, useNowMark } from './playhead.tsx';
-import { Labels, Ticks, type TimelineWord } from './timeline-commands.tsx';
-import { around, layoutTimeline, rowsOf } from './timeline-layout.ts';
-import { timelineModel, timelineSays, type PartProps, type Place } from './timeline-model.ts';
+import { DiscardedPast, NowMark, Playhead, useNowMark } from './playhead.tsx';
+import { Labels, Ticks, type TimelineLabel } from './timeline-commands.tsx';
+import { extentAround, layoutTimeline, timelineRowsOf } from './timeline-layout.ts';
+import {
+  timelineModel,
+  timelineDescription,
+  type PartProps,
+  type TimelineFrame,
+} from './timeline-model.ts';
 import { TimelineScrub } from './timeline-scrub.tsx';
 import { AxisTicks } from './time-band.tsx';
 import { TxnRows } from './timeline-txn-rows.tsx';
@@ -48,13 +53,13 @@ export const TimelineView = memo(function TimelineView({
   const left = phone ? (isOfRegions ? 16 : 54) : isOfRegions ? 100 : 124;
   const rightMargin = phone ? 16 : 32;
   const watchedSpan = useScene(({ watched }) => watched?.span ?? Infinity);
-  const usual = txns?.stretch ?? Math.min(watchedSpan, usualSpan(width - left - rightMargin));
+  const usual = txns?.stretch ?? Math.min(watchedSpan, defaultSpan(width - left - rightMargin));
   const window = useTimelineWindow(keys.length === 0 ? usual : PINNED_SPAN, isOfRegions, phone);
   const layout = useMemo(
     () => layoutTimeline(window, { width, left, rightMargin }),
     [window, width, left, rightMargin],
   );
-  const rows = rowsOf(height);
+  const rows = timelineRowsOf(height);
   const all = useOfAllRegions();
   const showsTerms = usePanels(({ drawer }) => drawer.includes('logs'));
   const model = useLiveModel(
@@ -83,7 +88,7 @@ export const TimelineView = memo(function TimelineView({
         className="timeline-drawing"
         viewBox={`0 0 ${width} ${height}`}
         role="img"
-        aria-label={timelineSays(model)}
+        aria-label={timelineDescription(model)}
       >
         <Patterns prefix="timeline" />
         {pinned !== null && (
@@ -97,15 +102,15 @@ export const TimelineView = memo(function TimelineView({
         {writes !== null && <RegionRows {...part} counts={writes.counts} phone={phone} />}
         <Ticks {...part} />
         <Axis layout={layout} rows={rows} />
-        <Gone layout={layout} rows={rows} />
+        <DiscardedPast layout={layout} rows={rows} />
         {marks !== null && <StepLeads marks={marks} places={places} layout={layout} rows={rows} />}
-        {now !== null && <Now x={now} layout={layout} rows={rows} discs={discs} />}
+        {now !== null && <NowMark x={now} layout={layout} rows={rows} discs={discs} />}
       </svg>
       <TimelineScrub model={model} layout={layout} />
       <Labels
         {...part}
         more={more}
-        obstacles={now === null ? discs : [...discs, around(now, 18)]}
+        obstacles={now === null ? discs : [...discs, extentAround(now, 18)]}
         size={phone ? 12 : 13}
       />
       {writes !== null && (
@@ -126,7 +131,7 @@ export const TimelineView = memo(function TimelineView({
   );
 });
 
-function commitWords(txn?: { name: string; committedAt: number | null }): TimelineWord[] {
+function commitWords(txn?: { name: string; committedAt: number | null }): TimelineLabel[] {
   if (txn === undefined || txn.committedAt === null) return [];
   const text = t('{txn}’s commit point', { txn: txn.name });
   return [{ key: 'commit', at: txn.committedAt, text, kind: 'commit' }];
@@ -176,7 +181,7 @@ function RegionRows({ counts, phone, ...part }: RegionRowsProps) {
 }
 
 /** Draws the time axis. If part of it is compressed, two slashes mark where that part begins. */
-function Axis({ layout, rows }: Place) {
+function Axis({ layout, rows }: TimelineFrame) {
   const { axis, band, bandHeight } = rows;
   const { squeezedFrom } = layout.window;
   const x = squeezedFrom === undefined ? null : layout.x(squeezedFrom);

@@ -5,7 +5,7 @@ import { isStorageRefusing, isStuck } from '../../../browser/protocol/protocol.t
 import type { SessionState } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
 import { shortClock } from '../../../projections/state/format.ts';
-import { useRunOn } from '../../actions/run-on.ts';
+import { useRunUntil } from '../../actions/run-to-event.ts';
 import { transportActions } from '../../actions/table/time-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { useFrameAndLayout, useLive, useSessionState } from '../../state/cluster/live.ts';
@@ -33,7 +33,7 @@ export function Transport() {
   const note = speedNote(useSessionState(), useView() === 'steps');
   // Subscribe to the two values that the actions read.
   useSyncExternalStore(source.subscribe, () => source.looking?.replaying);
-  useRunOn(({ stepBy }) => stepBy);
+  useRunUntil(({ stepBy }) => stepBy);
   return (
     <div className="transport">
       {transportActions(live).map(({ id, label, icon, shortcut, run }, i) => (

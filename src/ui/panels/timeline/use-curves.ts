@@ -4,7 +4,7 @@ import type { World } from '../../../projections/state/world.ts';
 import { HEAVY_RATE, isHeavy } from '../../../projections/topics/traffic/loads.ts';
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
 import { useLiveModel } from '../../state/cluster/live.ts';
-import { useStretch } from '../../state/selection/timeline-stretch.ts';
+import { useTimelineZoom } from '../../state/selection/timeline-zoom.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 
 const LINGERS: Micros = 60 * SECOND;
@@ -12,8 +12,10 @@ const LINGERS: Micros = 60 * SECOND;
 /** After a load ends, its charts stay while they extend past `from`. A user request needs its own bar, so it dismisses them. */
 export function hasCurves(world: World, from: Micros): boolean {
   if (isHeavy(world)) return true;
-  const given = world.timeline.faults.findLast(({ command }) => command.type === 'load')?.command;
-  const wasTraffic = given?.type === 'load' && given.load.kind === 'traffic';
+  const lastLoad = world.timeline.faults.findLast(
+    ({ command }) => command.type === 'load',
+  )?.command;
+  const wasTraffic = lastLoad?.type === 'load' && lastLoad.load.kind === 'traffic';
   const last = world.traffic.seconds.findLast(
     ({ wanted }) => wanted >= (wasTraffic ? 1 : HEAVY_RATE),
   );
@@ -24,8 +26,8 @@ export function hasCurves(world: World, from: Micros): boolean {
 }
 
 export function useHasCurves(): boolean {
-  const span = useStretch((stretch) => Math.max(LINGERS, stretch.span ?? 0));
-  const heldFrom = useStretch(({ held }) => held?.from ?? Infinity);
+  const span = useTimelineZoom((stretch) => Math.max(LINGERS, stretch.span ?? 0));
+  const heldFrom = useTimelineZoom(({ held }) => held?.from ?? Infinity);
   const showsTxn = useViewer(({ selection }) => selection?.type === 'transaction');
   return useLiveModel(
     (world, now) => !showsTxn && hasCurves(world, Math.min(heldFrom, now - span)),

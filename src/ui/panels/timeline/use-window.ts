@@ -2,33 +2,33 @@
 // past.
 
 import { useEffect } from 'react';
-import { hasCommandSince, slowWrites, storyStart, writeInQuestion } from './slow-writes.ts';
+import { hasCommandSince, slowWrites, storyStart, latestProblemWrite } from './slow-writes.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { setStretch, useStretch } from '../../state/selection/timeline-stretch.ts';
+import { setTimelineZoom, useTimelineZoom } from '../../state/selection/timeline-zoom.ts';
 import {
-  episodeWindow,
-  spanOf,
+  focusWindow,
+  windowSpanOf,
   timelineWindow,
   windowAround,
-  type Episode,
+  type FocusInterval,
   type TimelineWindow,
 } from '../../state/selection/timeline-window.ts';
 import { useWhyMarks } from '../../state/selection/why-marks.ts';
 import { useIsPast, useLiveModel, useModel } from '../../state/cluster/live.ts';
 
 /** A slow or failed write, which offers a Why question, stays in view until the next command. */
-function writeEpisode(world: World): Episode | null {
+function writeEpisode(world: World): FocusInterval | null {
   const { writes } = world.timeline;
-  const write = writeInQuestion(writes, slowWrites(writes));
+  const write = latestProblemWrite(writes, slowWrites(writes));
   if (write === null || hasCommandSince(world, write)) return null;
   return { from: storyStart(world, write), to: write.endedAt };
 }
 
 /** A new Why question's steps must come into view, even if the window was being held elsewhere. */
-const letGoForQuestions = (): (() => void) =>
+const releaseOnNewQuestion = (): (() => void) =>
   useWhyMarks.subscribe(({ marks }, before) => {
-    if (marks?.steps.join() !== before.marks?.steps.join()) setStretch({ held: null });
+    if (marks?.steps.join() !== before.marks?.steps.join()) setTimelineZoom({ held: null });
   });
 
 /** `showsWrites` is false while the rows are those of accounts or transactions. */
@@ -37,26 +37,26 @@ export function useTimelineWindow(
   showsWrites: boolean,
   phone: boolean,
 ): TimelineWindow {
-  const { span, held } = useStretch();
+  const { span, held } = useTimelineZoom();
   const firstStep = useWhyMarks(({ marks }) => marks?.steps[0]);
   const lastStep = useWhyMarks(({ marks }) => marks?.steps.at(-1));
   const following = useLiveModel(
     (world, now) => {
       if (firstStep !== undefined && lastStep !== undefined)
-        return episodeWindow({ from: firstStep, to: lastStep }, now, { chosen: null, phone });
+        return focusWindow({ from: firstStep, to: lastStep }, now, { chosen: null, phone });
       const episode = showsWrites ? writeEpisode(world) : null;
       return episode === null
         ? timelineWindow(now, span ?? usual)
-        : episodeWindow(episode, now, { chosen: span, phone });
+        : focusWindow(episode, now, { chosen: span, phone });
     },
     [span, usual, showsWrites, phone, firstStep, lastStep],
   );
   const around = useModel((_, now) => windowAround(now, held ?? following), [held, following]);
   const isPast = useIsPast();
   const window = isPast || held !== null ? around : following;
-  const shown = spanOf(window);
-  useEffect(() => setStretch({ shown }), [shown]);
-  useEffect(() => setStretch({ held: isPast ? around : null }), [isPast, around]);
-  useEffect(letGoForQuestions, []);
+  const shown = windowSpanOf(window);
+  useEffect(() => setTimelineZoom({ shown }), [shown]);
+  useEffect(() => setTimelineZoom({ held: isPast ? around : null }), [isPast, around]);
+  useEffect(releaseOnNewQuestion, []);
   return window;
 }

@@ -4,10 +4,10 @@ import { Toolbar } from 'radix-ui';
 import { t } from '../../../language/translate.ts';
 import { shortClock } from '../../../projections/state/format.ts';
 import type { WhyMarks } from '../../state/selection/why-marks.ts';
-import { around, px, spread, type Extent, type TimelineLayout } from './timeline-layout.ts';
-import type { Place } from './timeline-model.ts';
+import { extentAround, px, spread, type Extent, type TimelineLayout } from './timeline-layout.ts';
+import type { TimelineFrame } from './timeline-model.ts';
 
-interface StepsProps extends Place {
+interface StepsProps extends TimelineFrame {
   readonly marks: WhyMarks;
   /** The x position of each mark. Marks that would overlap are shifted sideways. */
   readonly places: readonly number[];
@@ -20,7 +20,7 @@ export function placeSteps(
 ): { places: number[]; discs: Extent[] } {
   const bounds = { from: Math.max(layout.left, 22), to: layout.right - 6 };
   const places = spread(marks?.steps.map(layout.x) ?? [], phone ? 44 : 26, bounds);
-  return { places, discs: places.map((x) => around(x, 15)) };
+  return { places, discs: places.map((x) => extentAround(x, 15)) };
 }
 
 export const WhySteps = ({ marks, places, rows }: StepsProps) => (

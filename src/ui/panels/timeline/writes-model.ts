@@ -3,8 +3,8 @@
 
 import { t } from '../../../language/translate.ts';
 import { requestWords } from '../../../projections/topics/clients/request-words.ts';
-import { SLOW_FROM, slowWrites, writeInQuestion } from './slow-writes.ts';
-import { operation } from '../../../projections/topics/cluster/questions.ts';
+import { SLOW_FROM, slowWrites, latestProblemWrite } from './slow-writes.ts';
+import { operation } from '../../../projections/topics/cluster/selectors.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { WriteMark } from '../../../projections/state/timeline.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -13,10 +13,10 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { histogram } from './histogram.ts';
 import type { TimelineLayout } from './timeline-layout.ts';
 
-export type Ending = 'waiting' | 'done' | 'failed' | 'unknown';
+export type WriteStatus = 'waiting' | 'done' | 'failed' | 'unknown';
 
 export interface WriteBar extends Pick<WriteMark, 'op' | 'client' | 'startedAt' | 'endedAt'> {
-  readonly ending: Ending;
+  readonly ending: WriteStatus;
   /** The request as on the client's card, such as `put a 1`, or null once the operation is too old to be retained. */
   readonly line: string | null;
   /** The request as a phrase, such as `write a = 1`. */
@@ -38,14 +38,14 @@ export interface WritesModel {
 }
 
 /** More visible writes than this count as a load. */
-const MOST_BARS = 16;
-const MOST_LANES = 3;
+const BARS_MAX = 16;
+const LANES_MAX = 3;
 /** In a group narrower than this, separate lanes would be too small to see, so only one is used. */
 const LANES_FROM = 36;
 /** The mark at a bar's end reaches this far beyond it. */
 export const END_RADIUS = 7;
 
-function endingOf({ outcome }: WriteMark): Ending {
+function writeStatusOf({ outcome }: WriteMark): WriteStatus {
   if (outcome === null) return 'waiting';
   if (outcome === 'ok') return 'done';
   return outcome === 'failed' ? 'failed' : 'unknown';
@@ -81,10 +81,10 @@ function lanesOf(group: readonly Placed[], first: readonly (number | null)[]): P
   const rank = ({ write }: Placed): number =>
     first.includes(write.op) ? 2 : Number(write.outcome !== 'ok' && write.outcome !== null);
   const width = Math.max(...group.map(({ to }) => to)) - (group[0]?.from ?? 0);
-  const most = width < LANES_FROM ? 1 : MOST_LANES;
+  const most = width < LANES_FROM ? 1 : LANES_MAX;
   const lanes: Placed[][] = [];
-  const inTurn = group.toSorted((a, b) => rank(b) - rank(a) || b.to - b.from - (a.to - a.from));
-  for (const each of inTurn) {
+  const byPriority = group.toSorted((a, b) => rank(b) - rank(a) || b.to - b.from - (a.to - a.from));
+  for (const each of byPriority) {
     const free = lanes.find((lane) =>
       lane.every((other) => each.to <= other.from || each.from >= other.to),
     );
@@ -103,7 +103,7 @@ function barOf(world: World, write: WriteMark, lane: number, lanes: number): Wri
     client,
     startedAt,
     endedAt,
-    ending: endingOf(write),
+    ending: writeStatusOf(write),
     line: request === undefined ? null : lineOf(request),
     operation: request === undefined ? t('write') : requestWords(request),
     lane,
@@ -122,8 +122,8 @@ export function writesModel(
   const { from, to } = layout.window;
   const inView = writes.filter((write) => write.startedAt <= to && (write.endedAt ?? now) >= from);
   const slow = slowWrites(writes);
-  const asked = writeInQuestion(writes, slow)?.op ?? null;
-  const isLoad = inView.length > MOST_BARS;
+  const asked = latestProblemWrite(writes, slow)?.op ?? null;
+  const isLoad = inView.length > BARS_MAX;
   const standsOut = ({ op, outcome, startedAt }: WriteMark): boolean =>
     outcome === null ? now - startedAt > SLOW_FROM : outcome !== 'ok' || slow.has(op);
   const placed = inView

@@ -15,10 +15,10 @@ import { stepInRow } from './step-in-row.ts';
 import { boxOver, px, type TimelineLayout } from './timeline-layout.ts';
 import { END_RADIUS, type WriteBar, type WritesModel } from './writes-model.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { voiceAt } from '../../state/lesson/scene-voice.ts';
-import type { Place } from './timeline-model.ts';
+import { perspectiveAt } from '../../state/lesson/scene-perspective.ts';
+import type { TimelineFrame } from './timeline-model.ts';
 
-interface RowProps extends Place {
+interface RowProps extends TimelineFrame {
   readonly model: WritesModel;
   /** The operation that the open Why panel explains. */
   readonly explained: number | null;
@@ -40,7 +40,7 @@ export function WritesRow(props: RowProps) {
   const [chosen, setChosen] = useState<number | null>(null);
   const current = bars.find(({ op }) => op === chosen) ?? bars.at(-1);
   if (current === undefined) return null;
-  const keyed = (event: KeyboardEvent): void => {
+  const onKeyDown = (event: KeyboardEvent): void => {
     const next = stepInRow(bars, current, event.key);
     if (event.key === 'Enter') ask(live, current.op);
     else if (next === undefined) return;
@@ -50,7 +50,7 @@ export function WritesRow(props: RowProps) {
   };
   const asked = bars.find(
     ({ op, startedAt }) =>
-      op === model.asked && op !== explained && voiceAt(scene, startedAt).actor === 'you',
+      op === model.asked && op !== explained && perspectiveAt(scene, startedAt).actor === 'you',
   );
   const row = boxOver({ from: layout.left, to: layout.right });
   const placer = new Placer(
@@ -68,7 +68,7 @@ export function WritesRow(props: RowProps) {
         aria-orientation="horizontal"
         aria-activedescendant={`${id}-${current.op}`}
         style={{ top: px(rows.writes - 22) }}
-        onKeyDown={keyed}
+        onKeyDown={onKeyDown}
         // The focus stays where it was, so that the page's shortcuts keep working after a click.
         onMouseDown={(event) => event.preventDefault()}
       >
@@ -84,7 +84,7 @@ export function WritesRow(props: RowProps) {
           />
         ))}
       </div>
-      {placeCrowds(placer, props).map(({ at, words, x, width }) => (
+      {placeCounts(placer, props).map(({ at, words, x, width }) => (
         <span
           key={at}
           className="write-crowd"
@@ -189,12 +189,12 @@ const boxOf = ({ startedAt, endedAt }: WriteBar, { x, right }: TimelineLayout): 
   });
 
 /** Places the count of overlapping writes just before them, unless another bar or the Why button is there. */
-function placeCrowds(placer: Placer, { model, layout }: RowProps) {
+function placeCounts(placer: Placer, { model, layout }: RowProps) {
   return model.crowds.flatMap(({ at, count }) => {
     const words = t('{count, plural, one {# write} other {# writes}}', { count });
     const width = textWidth(words, 12) + 8;
-    const spot = { x: layout.x(at) - END_RADIUS - 2 - width, y: 0 };
-    return placer.place([{ at, words, width, height: 1 }], () => [spot]) ?? [];
+    const position = { x: layout.x(at) - END_RADIUS - 2 - width, y: 0 };
+    return placer.place([{ at, words, width, height: 1 }], () => [position]) ?? [];
   });
 }
 
@@ -215,8 +215,8 @@ export function placeQuestion(
   const size = { width: textWidth(labelOf(bar, phone), 13, true) + 26, height: 1 };
   const own = boxOf(bar, layout);
   const { x, y } = centreOf(own);
-  const spots = inside(row, { x: x + 1, y });
-  const free = placer.place([size], spots) ?? new Placer(row, [own]).place([size], spots);
+  const positions = inside(row, { x: x + 1, y });
+  const free = placer.place([size], positions) ?? new Placer(row, [own]).place([size], positions);
   const place = free ?? {
     ...size,
     x: Math.min(own.x + own.width + 4, layout.right - size.width),

@@ -1,7 +1,7 @@
 // Lists the active faults and changed rules, for the fault count in the top bar.
 
 import { t } from '../../../language/translate.ts';
-import { brokenThings, type Fault } from '../../../projections/topics/network/broken.ts';
+import { activeFaults, type Fault } from '../../../projections/topics/network/active-faults.ts';
 import { faultWords, type FaultWords } from '../../../projections/topics/network/fault-words.ts';
 import { brokenName } from '../../../projections/topics/rules/mutation-words.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -37,7 +37,7 @@ const isOver = ({ pd }: World, fault: Fault): boolean =>
   Object.values(pd.stores).some(({ node, state }) => node === fault.node && state === 'Tombstone');
 
 export const faultsOf = (world: World, isRuleSecret: boolean): ListedFault[] => [
-  ...brokenThings(world)
+  ...activeFaults(world)
     .filter(({ fault }) => !isOver(world, fault))
     .map(({ key, fault, mend }) => ({
       key,

@@ -2,9 +2,9 @@
 
 import { DropdownMenu } from 'radix-ui';
 import { t } from '../../../language/translate.ts';
-import { mendAll } from '../../../projections/topics/network/broken.ts';
+import { repairAll } from '../../../projections/topics/network/active-faults.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { actionById } from '../../actions/table/table.ts';
+import { actionById } from '../../actions/table/action-table.ts';
 import { actAll } from '../../actions/tools.ts';
 import { Menu, MenuItem, MenuLine } from '../../components/menu.tsx';
 import { useLive, useModel } from '../../state/cluster/live.ts';
@@ -14,7 +14,7 @@ import { useWhyMarks } from '../../state/selection/why-marks.ts';
 import { challengeBan } from '../../state/lesson/referee-store.ts';
 
 const canHeal = (world: World): boolean =>
-  mendAll(world).length > 0 && challengeBan(world, { commands: mendAll(world) }) === null;
+  repairAll(world).length > 0 && challengeBan(world, { commands: repairAll(world) }) === null;
 
 export function FaultMenu() {
   const live = useLive();

@@ -2,11 +2,11 @@
 
 import type { PropsWithChildren, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { Brief } from '../../../projections/explanations/why/answer/brief.ts';
+import type { WhySummary } from '../../../projections/explanations/why/answer/summary.ts';
 import { breakdownSentence } from '../../../projections/topics/traffic/wait-breakdown.ts';
 import { CostBar } from '../../drawing/waterfall.tsx';
 
-type Props = PropsWithChildren<{ readonly brief: Brief }>;
+type Props = PropsWithChildren<{ readonly brief: WhySummary }>;
 
 export function BreakdownBar({ brief: { breakdown = [] }, children }: Props): ReactNode {
   if (breakdown.length === 0) return null;

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { TraceSubject } from '../../../projections/explanations/why/traced.ts';
+import type { TraceSubject } from '../../../projections/explanations/why/explained-trace.ts';
 import { txnLabel } from '../../../projections/topics/transactions/txn-words.ts';
 import { openSlowest } from '../../actions/open-slowest.ts';
 import { openTrace } from '../../actions/open-trace.ts';

@@ -11,14 +11,14 @@ import { useReducedMotion } from '../../components/use-size.ts';
 import { WholeLines } from '../../components/whole-lines.tsx';
 import { unbroken } from '../../drawing/words.ts';
 import { routeNow } from '../../navigation/navigate.ts';
-import { kindOf, tracedIn } from '../../navigation/route.ts';
+import { routeKindOf, tracedIn } from '../../navigation/route.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import { showSide } from '../../state/selection/panels.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { useView } from '../../state/view/use-view.ts';
 import { absenceWords } from '../../views/trace/trace-view.tsx';
 import { useStep, useTrace } from '../../views/trace/use-trace.ts';
-import { BriefLead } from './brief-lead.tsx';
+import { SummaryLead } from './summary-lead.tsx';
 
 /** A step's replay lasts this long in real time, regardless of its virtual duration. */
 const WATCH_MS = 2500;
@@ -53,7 +53,7 @@ export function TracePanel() {
         {found === null ? (
           isAway && <p className="job-text">{absenceWords(subject)}</p>
         ) : (
-          <BriefLead brief={found.brief} trace={found.trace} />
+          <SummaryLead brief={found.brief} trace={found.trace} />
         )}
       </WholeLines>
       {found !== null && (
@@ -82,7 +82,7 @@ export function TraceLayer(): null {
   const { source } = useLive();
   useEffect(() => {
     showSide('now');
-    if (kindOf(routeNow()) !== 'cluster') setViewer({ view: 'trace' });
+    if (routeKindOf(routeNow()) !== 'cluster') setViewer({ view: 'trace' });
     return () => {
       const route = routeNow();
       if (tracedIn(route) !== undefined) return;

@@ -3,7 +3,7 @@
 import { useMemo, type ReactNode } from 'react';
 import { outcomeBehind } from '../../../experiments/odds/why-outcome.ts';
 import { t } from '../../../language/translate.ts';
-import { operation } from '../../../projections/topics/cluster/questions.ts';
+import { operation } from '../../../projections/topics/cluster/selectors.ts';
 import { canAskOdds, openOdds } from '../../actions/open-odds.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';

@@ -2,7 +2,7 @@
 
 import { useEffect } from 'react';
 import { t } from '../../../language/translate.ts';
-import { operation } from '../../../projections/topics/cluster/questions.ts';
+import { operation } from '../../../projections/topics/cluster/selectors.ts';
 import { refuseLayer } from '../../actions/cluster-screen.ts';
 import { openWhy } from '../../actions/open-why.ts';
 import { routeNow } from '../../navigation/navigate.ts';
@@ -13,9 +13,9 @@ import { useLive } from '../../state/cluster/live.ts';
 export function WhyLayer({ op }: { readonly op: number }): null {
   const live = useLive();
   useEffect(() => {
-    let isWanted = true;
+    let isMounted = true;
     const ask = (): void => {
-      if (!isWanted) return;
+      if (!isMounted) return;
       if (operation(live.source.live, op) === null)
         return refuseLayer('why', t('This run has no operation {op}, so Why cannot open.', { op }));
       openWhy(live, { type: 'operation', op }, (routeNow().whyStep ?? 0) - 1);
@@ -24,7 +24,7 @@ export function WhyLayer({ op }: { readonly op: number }): null {
     // After a reload, the page is sure to have all its records only once the cluster has answered a request.
     if (about?.type !== 'operation' || about.op !== op)
       live.session.run('hash').then(ask, reportFailure);
-    return () => void (isWanted = false);
+    return () => void (isMounted = false);
   }, [live, op]);
   return null;
 }

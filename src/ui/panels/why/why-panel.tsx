@@ -7,16 +7,16 @@ import { seconds } from '../../../projections/state/format.ts';
 import {
   isOnlyMoment,
   momentWords,
-  type Brief,
-} from '../../../projections/explanations/why/answer/brief.ts';
+  type WhySummary,
+} from '../../../projections/explanations/why/answer/summary.ts';
 import {
   replayWords,
-  stepInVoice,
-} from '../../../projections/explanations/why/answer/deed-words.ts';
-import { actorName } from '../../../projections/topics/wording/voice.ts';
+  stepInPerspective,
+} from '../../../projections/explanations/why/answer/command-clauses.ts';
+import { actorName } from '../../../projections/topics/wording/perspective.ts';
 import { openWhatIf } from '../../actions/open-what-if.ts';
 import { closeWhy, showWhyStep, showElection } from '../../actions/open-why.ts';
-import { MainRule, reasonsBelow, WhyDetails } from './why-answer.tsx';
+import { MainRule, reasonsBelow, WhyDetails } from './why-details.tsx';
 import { CloseButton } from '../../components/close-button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { WholeLines } from '../../components/whole-lines.tsx';
@@ -25,8 +25,8 @@ import { useWhyMarks } from '../../state/selection/why-marks.ts';
 import { useWhy, type OpenWhy } from '../../state/selection/why-store.ts';
 import { useSession, useSessionState } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { voiceAt, voiceOfAct } from '../../state/lesson/scene-voice.ts';
-import { BriefLead } from './brief-lead.tsx';
+import { perspectiveAt, perspectiveOfAct } from '../../state/lesson/scene-perspective.ts';
+import { SummaryLead } from './summary-lead.tsx';
 import { SlowestButton, TraceButton } from './trace-button.tsx';
 import { WhenDecided } from './when-decided.tsx';
 import { Button } from '../../components/button.tsx';
@@ -58,7 +58,7 @@ function Answer({ open: { about, answer, wasPlaying } }: { readonly open: OpenWh
         {about.via !== undefined && brief.trace === null && (
           <p className="why-about">{unbroken(about.via.text)}</p>
         )}
-        <BriefLead brief={brief} trace={brief.trace}>
+        <SummaryLead brief={brief} trace={brief.trace}>
           {about.type === 'traffic' && <SlowestButton />}
           {brief.trace !== null && (
             <TraceButton
@@ -70,7 +70,7 @@ function Answer({ open: { about, answer, wasPlaying } }: { readonly open: OpenWh
               }
             />
           )}
-        </BriefLead>
+        </SummaryLead>
         {about.type === 'traffic' && wasPlaying && <PausedNote />}
         <MainRule answer={answer} />
         {brief.steps.length > 0 && <Steps brief={brief} />}
@@ -97,14 +97,14 @@ function PausedNote(): ReactNode {
   return playing ? null : <p className="why-paused">{t('Time is paused while you read.')}</p>;
 }
 
-function Steps({ brief }: { readonly brief: Brief }) {
+function Steps({ brief }: { readonly brief: WhySummary }) {
   const { steps } = brief;
   const scene = useScene();
   const current = useWhyMarks(({ marks }) => marks?.current ?? null);
   const sentences = steps.map((step) =>
     isOnlyMoment(brief, step)
       ? momentWords(step)
-      : unbroken(stepInVoice(step, voiceOfAct(scene, step))),
+      : unbroken(stepInPerspective(step, perspectiveOfAct(scene, step))),
   );
   const list = useRef<HTMLOListElement>(null);
   const shown = useRef(current);
@@ -149,7 +149,7 @@ function Steps({ brief }: { readonly brief: Brief }) {
 /**
  * Offers to replay the run without the command that was the root cause. Renders nothing if there is no such command.
  */
-function WhatIfNot({ brief: { reason, breakdown } }: { readonly brief: Brief }) {
+function WhatIfNot({ brief: { reason, breakdown } }: { readonly brief: WhySummary }) {
   const session = useSession();
   const scene = useScene();
   const { root } = reason;
@@ -167,7 +167,7 @@ function WhatIfNot({ brief: { reason, breakdown } }: { readonly brief: Brief }) 
         <Icon name="branch" size={20} />
         <strong>
           {t('What if {actor} had not?', {
-            actor: actorName(voiceAt(scene, at, given.command).actor),
+            actor: actorName(perspectiveAt(scene, at, given.command).actor),
           })}
         </strong>
         <small>{replayWords(given)}</small>

@@ -8,9 +8,9 @@ import { t } from '../../../language/translate.ts';
 import type { StepSuggestions } from '../../../scenes/questions/suggest-questions.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { Button } from '../../components/button.tsx';
-import { Window } from '../../components/window.tsx';
+import { Modal } from '../../components/modal.tsx';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { addQuestion, askToFix, statusOf, stepAtCursor } from './draft-actions.ts';
+import { addQuestion, askToFix, draftStatusOf, stepAtCursor } from './draft-actions.ts';
 import { QuestionPicker, type PickerProps } from './question-picker.tsx';
 
 const SEARCH_MS = 20_000;
@@ -21,7 +21,7 @@ export function AddQuestion({ view }: { readonly view: EditorView }): ReactNode 
   const [request, setRequest] = useState<Request | null>(null);
   const hasAdded = useRef(false);
   const open = (): void => {
-    const { scene } = statusOf(view);
+    const { scene } = draftStatusOf(view);
     hasAdded.current = false;
     if (scene === null) askToFix(view);
     else
@@ -38,7 +38,7 @@ export function AddQuestion({ view }: { readonly view: EditorView }): ReactNode 
         {t('Add a question')}
       </Button>
       {request !== null && (
-        <Window
+        <Modal
           className="add-question"
           title={t('Add a question')}
           about={t('Your class makes a prediction, and then the step plays and shows the answer.')}
@@ -47,7 +47,7 @@ export function AddQuestion({ view }: { readonly view: EditorView }): ReactNode 
           onCloseAutoFocus={() => hasAdded.current && view.focus()}
         >
           <Search {...request} choose={choose} />
-        </Window>
+        </Modal>
       )}
     </>
   );
@@ -68,19 +68,19 @@ function Search(props: Omit<PickerProps, 'steps'>): ReactNode {
   if (steps === null) return <Note>{t('Playing the lesson to find questions…')}</Note>;
   if (steps instanceof Error)
     return <Note>{t('Loom could not play the lesson: {reason}', { reason: steps.message })}</Note>;
-  const isWhole = steps.length === props.scene.script.length;
+  const isComplete = steps.length === props.scene.script.length;
   const hasQuestions = steps.some(({ questions }) => questions.length > 0);
   return (
     <>
       {hasQuestions && <QuestionPicker {...props} steps={steps} />}
-      {!hasQuestions && isWhole && (
+      {!hasQuestions && isComplete && (
         <Note>
           {t(
             'Loom found nothing more to ask. Add a step in which something happens, such as a write or a failure. The first step cannot ask, and each later one can ask once.',
           )}
         </Note>
       )}
-      {!isWhole && (
+      {!isComplete && (
         <Note>
           {t('Step {step} fails or takes too long, so there are no questions from there on.', {
             step: steps.length + 1,

@@ -4,9 +4,9 @@ import { useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { Select } from '../../components/fields.tsx';
-import { Window } from '../../components/window.tsx';
+import { Modal } from '../../components/modal.tsx';
 import { sceneOptions, useKnownGroups } from '../../state/library/known-scenes.ts';
-import { useOwnScenes } from '../../state/library/own-scenes.ts';
+import { useCustomScenes } from '../../state/library/custom-scenes.ts';
 import { sceneText } from '../../actions/lesson/scene-file.ts';
 
 interface Props {
@@ -15,7 +15,7 @@ interface Props {
 }
 
 export function CopyLesson({ close, edit }: Props): ReactNode {
-  const own = useOwnScenes(({ scenes }) => scenes);
+  const own = useCustomScenes(({ scenes }) => scenes);
   const groups = useKnownGroups().filter(({ scenes }) => scenes !== own);
   const [id, setId] = useState('');
   const builtIn = groups.flatMap(({ scenes }) => scenes);
@@ -30,7 +30,7 @@ export function CopyLesson({ close, edit }: Props): ReactNode {
     edit(text);
   };
   return (
-    <Window
+    <Modal
       className="dialog-narrow"
       title={t('Copy a built-in lesson')}
       about={t('The original stays as it is, and so do your drafts.')}
@@ -48,6 +48,6 @@ export function CopyLesson({ close, edit }: Props): ReactNode {
           {earlier === undefined ? t('Edit a copy') : t('Edit your copy')}
         </Button>
       </div>
-    </Window>
+    </Modal>
   );
 }

@@ -5,20 +5,20 @@ import { EditorView } from '@codemirror/view';
 import { t } from '../../../language/translate.ts';
 import { stepAt } from '../../../scenes/draft-steps.ts';
 import { addSuggestion } from '../../../scenes/questions/add-suggestion.ts';
-import type { Suggestion } from '../../../scenes/questions/suggest-questions.ts';
+import type { QuestionSuggestion } from '../../../scenes/questions/suggest-questions.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { openScene, playScene } from '../../actions/lesson/scene-player.ts';
-import { beginTalk } from '../../actions/lesson/talk.ts';
-import { offerFile } from '../../actions/say-done.ts';
+import { startPresenting } from '../../actions/lesson/presentation.ts';
+import { download } from '../../actions/report-and-save.ts';
 import { navigate, replaceRoute, revisit, useNavigation } from '../../navigation/navigate.ts';
-import type { Place } from '../../navigation/route.ts';
+import type { SceneAnchor } from '../../navigation/route.ts';
 import { closeNotice, showNotice } from '../../platform/notices.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { keepScene, withOwnId } from '../../state/library/own-scenes.ts';
+import { storeScene, withCustomId } from '../../state/library/custom-scenes.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
 import { checkNow, mistakesOf, type DraftStatus } from './draft-status.ts';
 
-export const statusOf = (view: EditorView): DraftStatus => checkNow(view.state.doc.toString());
+export const draftStatusOf = (view: EditorView): DraftStatus => checkNow(view.state.doc.toString());
 
 export const stepAtCursor = ({ state }: EditorView): number =>
   stepAt(state.doc.toString(), state.selection.main.head);
@@ -30,7 +30,7 @@ const centered = (at: number) => ({
 
 /** Moves the cursor to the first mistake, or else to the first warning. */
 export function showMistake(view: EditorView): void {
-  const status = statusOf(view);
+  const status = draftStatusOf(view);
   const { doc } = view.state;
   const line = (mistakesOf(status)[0] ?? status.wrong[0])?.line ?? 1;
   view.dispatch(centered(doc.line(Math.min(line, doc.lines)).to));
@@ -39,36 +39,36 @@ export function showMistake(view: EditorView): void {
 
 const TOPIC = 'editor';
 
-const tell = (text: string): void => showNotice({ topic: TOPIC, text });
+const notify = (text: string): void => showNotice({ topic: TOPIC, text });
 
 /** Responds to a button that needs an error-free lesson by pointing to the first mistake. */
 export function askToFix(view: EditorView): void {
   showMistake(view);
-  tell(t('Fix the lesson’s mistake first. The cursor is on its line.'));
+  notify(t('Fix the lesson’s mistake first. The cursor is on its line.'));
 }
 
 /** A preview stores nothing, because merely opening an old draft must not replace the newer lesson with its id. */
-export function preview(view: EditorView, place: Place = {}): void {
-  const { scene } = statusOf(view);
-  if (scene !== null) playScene(withOwnId(scene), place).catch(reportFailure);
+export function previewDraft(view: EditorView, place: SceneAnchor = {}): void {
+  const { scene } = draftStatusOf(view);
+  if (scene !== null) playScene(withCustomId(scene), place).catch(reportFailure);
 }
 
 /** The lesson that the author last asked to play. Unlike a preview, it is stored. */
 let played: Scene | null = null;
 
 export function playToCursor(view: EditorView): void {
-  const { scene } = statusOf(view);
+  const { scene } = draftStatusOf(view);
   if (scene === null) return askToFix(view);
-  played = keepScene(scene);
+  played = storeScene(scene);
   playScene(played, { step: stepAtCursor(view) }).catch(reportFailure);
 }
 
 /** Adds a question to the step at `index`, as one edit for Undo, and shows it in the preview. */
-export function addQuestion(view: EditorView, index: number, suggestion: Suggestion): void {
-  const earlier = statusOf(view).scene?.script.slice(0, index) ?? [];
+export function addQuestion(view: EditorView, index: number, suggestion: QuestionSuggestion): void {
+  const earlier = draftStatusOf(view).scene?.script.slice(0, index) ?? [];
   const changes = addSuggestion(view.state.doc.toString(), index, suggestion);
   if (changes === null)
-    return tell(
+    return notify(
       t(
         'Loom could not add the question to this text. Replace any curly quotes with straight ones, or shorten the lesson.',
       ),
@@ -80,42 +80,42 @@ export function addQuestion(view: EditorView, index: number, suggestion: Suggest
     annotations: isolateHistory.of('full'),
     ...centered(view.state.changes(changes).mapPos(from, 1)),
   });
-  preview(view, { question: earlier.filter(({ ask }) => ask !== null).length + 1 });
+  previewDraft(view, { question: earlier.filter(({ ask }) => ask !== null).length + 1 });
 }
 
 /** The presentation gets its own history entry, so that its URL keeps the position across a reload. */
 export function present(view: EditorView): void {
-  const { scene, phase } = statusOf(view);
+  const { scene, phase } = draftStatusOf(view);
   if (scene === null || phase === 'fails') return askToFix(view);
   // The editor's notices are not meant for the audience.
   closeNotice(TOPIC);
   const editor = useNavigation.getState();
   // A presentation cannot show a challenge, so it ends with the last step.
-  openScene({ ...keepScene(scene), challenge: null });
-  beginTalk();
-  const talk = useNavigation.getState().visit;
+  openScene({ ...storeScene(scene), challenge: null });
+  startPresenting();
+  const presentation = useNavigation.getState().visit;
   const stop = useNavigation.subscribe(({ route, visit }) => {
-    if (visit === talk && route.present === true) return;
+    if (visit === presentation && route.present === true) return;
     stop();
-    if (visit === talk) revisit(editor);
+    if (visit === presentation) revisit(editor);
   });
 }
 
 /** Downloads the text as a file. Unless it has a known mistake, it is also added to the author's custom lessons. */
 export function save(view: EditorView): void {
-  offerFile(view.state.doc.toString(), 'lesson.yaml');
-  const status = statusOf(view);
+  download(view.state.doc.toString(), 'lesson.yaml');
+  const status = draftStatusOf(view);
   if (status.scene === null || mistakesOf(status).length > 0)
-    return tell(
+    return notify(
       t('This lesson has a mistake, so it stays a draft, which you cannot give to a class.'),
     );
   if (status.phase !== 'plays')
-    tell(
+    notify(
       t(
         'You saved this lesson before Loom had finished checking it. Make sure that it plays before you give it to a class.',
       ),
     );
-  keepScene(status.scene);
+  storeScene(status.scene);
 }
 
 /** A lesson that the author has played stays on screen. */

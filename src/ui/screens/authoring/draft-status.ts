@@ -6,13 +6,13 @@ import { checkOfDraft } from '../../../browser/page/replays.ts';
 import { t } from '../../../language/translate.ts';
 import { examineDraft } from '../../../scenes/draft-mistakes.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
-import { onLines, readSceneText } from '../../../scenes/scene-text.ts';
+import { onLines, readSceneText } from '../../../scenes/scene-yaml.ts';
 import { translationProblems } from '../../../scenes/scene-translations.ts';
 import { typosOf } from '../../../scenes/scene-typos.ts';
-import type { Mistake } from '../../../scenes/yaml-text.ts';
+import type { YamlLineProblem } from '../../../scenes/yaml-text.ts';
 import { postpone } from '../../clock/timers.ts';
 import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
-import type { Wrong } from '../../components/yaml-editor.ts';
+import type { EditorProblem } from '../../components/yaml-editor.ts';
 
 export interface DraftStatus {
   /** `unknown` means that the check ran out of time, or had no thread to run in. */
@@ -20,7 +20,7 @@ export interface DraftStatus {
   /** Null if the text is invalid, or has not been parsed yet. */
   readonly scene: Scene | null;
   /** The mistakes and warnings, in the order of their lines. */
-  readonly wrong: readonly Wrong[];
+  readonly wrong: readonly EditorProblem[];
 }
 
 export const useDraftStatus = create<DraftStatus>()(() => ({
@@ -30,7 +30,7 @@ export const useDraftStatus = create<DraftStatus>()(() => ({
 }));
 
 /** The check waits this long after the last keystroke, so that errors do not appear mid-word. */
-const PATIENCE_MS = 500;
+const DEBOUNCE_MS = 500;
 const CHECK_MS = 60_000;
 
 /** The text that is being checked, or whose check has ended. */
@@ -47,7 +47,7 @@ export function stopChecking(): void {
 export function checkSoon(text: string): void {
   useDraftStatus.setState({ phase: 'checking', scene: null });
   stopChecking();
-  cancel = postpone(PATIENCE_MS, () => checkNow(text));
+  cancel = postpone(DEBOUNCE_MS, () => checkNow(text));
 }
 
 /** Returns the status so far, and starts playing the lesson unless this text has already been checked. */
@@ -61,8 +61,8 @@ export function checkNow(text: string): DraftStatus {
   return status;
 }
 
-const asWarning = (mistake: Mistake): Wrong => ({ ...mistake, isWarning: true });
-const byLine = (a: Wrong, b: Wrong): number => a.line - b.line;
+const asWarning = (mistake: YamlLineProblem): EditorProblem => ({ ...mistake, isWarning: true });
+const byLine = (a: EditorProblem, b: EditorProblem): number => a.line - b.line;
 
 function readDraft(text: string): DraftStatus {
   const read = readSceneText(text);
@@ -72,17 +72,21 @@ function readDraft(text: string): DraftStatus {
   return { phase: 'checking', scene, wrong: [...cuts, ...typos].map(asWarning).toSorted(byLine) };
 }
 
-async function playDraft(scene: Scene, text: string, known: readonly Wrong[]): Promise<void> {
+async function playDraft(
+  scene: Scene,
+  text: string,
+  known: readonly EditorProblem[],
+): Promise<void> {
   const thread = new AbortController();
   const cancelLimit = wallClock.after(CHECK_MS, () => thread.abort());
-  let isWanted = true;
+  let isActive = true;
   cancel = () => {
-    isWanted = false;
+    isActive = false;
     thread.abort();
   };
   const found = await checkOfDraft(scene, thread.signal).catch(() => null);
   cancelLimit();
-  if (!isWanted) return;
+  if (!isActive) return;
   if (found === null) return useDraftStatus.setState({ phase: 'unknown' });
   const wrong = [
     ...known,
@@ -95,7 +99,7 @@ async function playDraft(scene: Scene, text: string, known: readonly Wrong[]): P
   });
 }
 
-export const mistakesOf = ({ wrong }: DraftStatus): Wrong[] =>
+export const mistakesOf = ({ wrong }: DraftStatus): EditorProblem[] =>
   wrong.filter(({ isWarning }) => isWarning !== true);
 
 export function statusWords(status: DraftStatus): string {

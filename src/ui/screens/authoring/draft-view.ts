@@ -7,20 +7,20 @@ import guide from '../../../manual/writing-lessons.md?raw';
 import { newWorld } from '../../../projections/state/world.ts';
 import { sceneCompletions } from '../../../scenes/scene-completions.ts';
 import { shownThread } from '../../actions/lesson/scene-threads.ts';
-import { newYamlEditor, showWrong } from '../../components/yaml-editor.ts';
+import { newYamlEditor, showProblems } from '../../components/yaml-editor.ts';
 import { chooseDraft, useEditor, writeLesson } from '../../state/library/editor-store.ts';
-import { playToCursor, preview, statusOf } from './draft-actions.ts';
+import { playToCursor, previewDraft, draftStatusOf } from './draft-actions.ts';
 import { checkSoon, useDraftStatus } from './draft-status.ts';
 
 /** A new author starts with the example from the manual. */
 // Untranslated: This is the source of a lesson.
 const EXAMPLE = /```yaml[^\n]*\n(format: .*?)```/s.exec(guide)?.[1] ?? 'format: loom/1\n';
 
-let kept: { readonly view: EditorView; readonly opened: number; readonly label: string } | null =
+let cached: { readonly view: EditorView; readonly opened: number; readonly label: string } | null =
   null;
 
 useDraftStatus.subscribe(({ wrong }, before) => {
-  if (kept !== null && wrong !== before.wrong) showWrong(kept.view, wrong);
+  if (cached !== null && wrong !== before.wrong) showProblems(cached.view, wrong);
 });
 
 /** Puts the open draft into `parent`, checks it, and shows its preview. */
@@ -28,19 +28,19 @@ export function showDraft(parent: HTMLElement): EditorView {
   chooseDraft();
   const { text, opened } = useEditor.getState();
   const label = t('Lesson');
-  const isOtherDraft = kept?.opened !== opened;
+  const isOtherDraft = cached?.opened !== opened;
   // Each draft gets its own editor, so that Undo cannot turn one draft into another.
-  if (kept === null || isOtherDraft || kept.label !== label) {
-    kept?.view.destroy();
-    kept = { view: newView(parent, text ?? EXAMPLE, label), opened, label };
+  if (cached === null || isOtherDraft || cached.label !== label) {
+    cached?.view.destroy();
+    cached = { view: newView(parent, text ?? EXAMPLE, label), opened, label };
     // Earlier messages may be in another language.
     checkSoon(text ?? EXAMPLE);
   }
-  const { view } = kept;
+  const { view } = cached;
   parent.append(view.dom);
   view.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main, { y: 'center' }) });
-  showWrong(view, statusOf(view).wrong);
-  if (isOtherDraft || shownThread() === null) preview(view);
+  showProblems(view, draftStatusOf(view).wrong);
+  if (isOtherDraft || shownThread() === null) previewDraft(view);
   return view;
 }
 

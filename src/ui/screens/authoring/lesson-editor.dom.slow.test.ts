@@ -3,7 +3,7 @@ import { EditorView } from '@codemirror/view';
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
-import { parameter, QUIZ, savedBy } from '../../../testing/dom/teachers-desk.ts';
+import { parameter, QUIZ, savedBy } from '../../../testing/dom/teacher-fixtures.ts';
 
 const LESSON = `format: loom/1
 id: mine

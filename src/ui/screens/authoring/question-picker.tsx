@@ -4,7 +4,10 @@
 import { Tabs } from 'radix-ui';
 import { useEffect, useRef, type ReactNode } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
-import type { StepSuggestions, Suggestion } from '../../../scenes/questions/suggest-questions.ts';
+import type {
+  StepSuggestions,
+  QuestionSuggestion,
+} from '../../../scenes/questions/suggest-questions.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { focusByArrows } from '../../components/arrow-focus.ts';
 import { Icon } from '../../components/icon.tsx';
@@ -14,7 +17,7 @@ export interface PickerProps {
   readonly steps: readonly StepSuggestions[];
   /** The indexes of the steps that the author may be looking at, most likely first. */
   readonly near: readonly number[];
-  readonly choose: (index: number, suggestion: Suggestion) => void;
+  readonly choose: (index: number, suggestion: QuestionSuggestion) => void;
 }
 
 /** If the author's current step has no questions, the list opens at the lesson's most interesting one. */
@@ -79,7 +82,7 @@ function QuestionCard({
   right,
   earlier = [],
   add,
-}: Suggestion & { readonly add: () => void }): ReactNode {
+}: QuestionSuggestion & { readonly add: () => void }): ReactNode {
   return (
     <button type="button" className="picker-question" onClick={add}>
       <strong>{ask.question}</strong>

@@ -4,27 +4,27 @@ import { type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
-import { soon } from '../../components/soon.ts';
-import { later } from '../../components/later.ts';
+import { deferred } from '../../components/deferred.ts';
+import { lazily } from '../../components/lazy-component.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { openHelp, useRoute } from '../../navigation/navigate.ts';
-import { beginTalk } from '../../actions/lesson/talk.ts';
+import { startPresenting } from '../../actions/lesson/presentation.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { useOpenTask } from '../../state/lesson/task-store.ts';
 import { LanguageButton } from '../../panels/top-bar/language-button.tsx';
 import { ThemeButton } from '../../panels/top-bar/theme-button.tsx';
-import type { Way } from '../../actions/lesson/item-list.ts';
+import type { NavLink } from '../../actions/lesson/exit-links.ts';
 import { Brand } from '../first-visit/opening-parts.tsx';
 import { Loading } from '../../components/loading.tsx';
 import { TopButton } from '../../components/top-button.tsx';
 
-const ShareButton = soon(() => import('../../panels/share/share.tsx'), 'ShareButton');
+const ShareButton = deferred(() => import('../../panels/share/share-button.tsx'), 'ShareButton');
 
-const LookMenu = later(() => import('../../panels/top-bar/look-menu.tsx'), 'LookMenu');
+const LookMenu = lazily(() => import('../../panels/top-bar/appearance-menu.tsx'), 'AppearanceMenu');
 
 interface Props {
   /** The back link, or null on a page without one. The screens of the user's own cluster omit this prop. */
-  readonly back?: Way | null;
+  readonly back?: NavLink | null;
   /** Shown before the title, as in “Stop 2”. A task shows its number instead. */
   readonly group?: string | undefined;
   readonly title?: string;
@@ -69,7 +69,7 @@ export function LearnBar({
       <div className="top-right">
         {children}
         {!phone && !challenge && !isEditor && share && (
-          <Button look="plain" icon="stage" onClick={beginTalk}>
+          <Button look="plain" icon="stage" onClick={startPresenting}>
             {t('Present')}
           </Button>
         )}

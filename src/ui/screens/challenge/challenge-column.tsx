@@ -15,8 +15,8 @@ import { useScene } from '../../state/lesson/scene-store.ts';
 import { ChallengeCountdown } from './challenge-countdown.tsx';
 import { Budget } from './challenge-tools.tsx';
 import { CloseTools } from '../bars/close-tools.tsx';
-import { Marked } from '../lesson/marked.tsx';
-import { hasBusyStores, isOperated } from './operator-lines.ts';
+import { MarkedText } from '../lesson/marked-sentence.tsx';
+import { hasBusyStores, usesPdCtl } from './operator-lines.ts';
 import { useProgress } from '../../state/library/progress.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
 import { Hints } from './challenge-hints.tsx';
@@ -84,7 +84,7 @@ function Task({ scene, challenge }: Props): ReactNode {
   return (
     <>
       <h2 className="lesson-head">{sceneText(scene, challenge.task)}</h2>
-      {failed === null && (isOperated(challenge) || hasBusyStores(scene)) && (
+      {failed === null && (usesPdCtl(challenge) || hasBusyStores(scene)) && (
         <Briefing scene={scene} />
       )}
       <Goals goals={challenge.goals} met={goals.map((at) => at !== null)} />
@@ -98,7 +98,7 @@ function Task({ scene, challenge }: Props): ReactNode {
           <StartAgain />
         </>
       ) : (
-        <Over reason={attemptFailureWords(scene, failed)} />
+        <AttemptFailed reason={attemptFailureWords(scene, failed)} />
       )}
       {!homework && (
         <div className="challenge-ways">
@@ -115,7 +115,7 @@ function Briefing({ scene }: { scene: Scene }) {
   return (
     <p className="challenge-because">
       {step?.texts.title && <strong>{stepWords(scene, step).title} </strong>}
-      <Marked text={scene.script.at(-1)?.say ?? ''} bound={step?.bound ?? {}} />
+      <MarkedText text={scene.script.at(-1)?.say ?? ''} bound={step?.bound ?? {}} />
     </p>
   );
 }
@@ -136,7 +136,7 @@ function StartAgain() {
   );
 }
 
-function Over({ reason }: { reason: string }) {
+function AttemptFailed({ reason }: { reason: string }) {
   return (
     <div className="challenge-over" role="status">
       <p className="lesson-say">

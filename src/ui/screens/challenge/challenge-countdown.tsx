@@ -2,12 +2,12 @@
 // would look like a wrong one.
 
 import { t } from '../../../language/translate.ts';
-import type { Attempt } from '../../../scenes/attempt.ts';
+import type { ChallengeAttempt } from '../../../scenes/attempt.ts';
 import { Button } from '../../components/button.tsx';
 import { challengeDueAt } from '../../state/lesson/referee-store.ts';
 import { useLiveModel } from '../../state/cluster/live.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { useHurry } from '../../actions/lesson/learn-time.ts';
+import { useSpeedUp } from '../../actions/lesson/lesson-speed.ts';
 
 /** Uses tenths of a second, because whole seconds would seem frozen in slow motion. */
 function secondsLeft({ at }: World): string | null {
@@ -15,7 +15,7 @@ function secondsLeft({ at }: World): string | null {
   return due === null ? null : (Math.max(1, Math.ceil((due - at / 1000) / 100)) / 10).toFixed(1);
 }
 
-export function ChallengeCountdown({ attempt }: { readonly attempt: Attempt }) {
+export function ChallengeCountdown({ attempt }: { readonly attempt: ChallengeAttempt }) {
   const seconds = useLiveModel(secondsLeft, [attempt]);
   const isSettling = !attempt.goals.includes(null);
   // The key resets the speed after each action, so that the user can see its effect.
@@ -25,13 +25,13 @@ export function ChallengeCountdown({ attempt }: { readonly attempt: Attempt }) {
 }
 
 function Waiting({ seconds }: { readonly seconds: string | null }) {
-  const hurry = useHurry();
+  const speedUp = useSpeedUp();
   return (
     <div className="challenge-countdown">
       {seconds !== null && (
         <p role="timer">{t('If this lasts another {seconds}\u00a0s, you win.', { seconds })}</p>
       )}
-      <Button look="link" onClick={hurry}>
+      <Button look="link" onClick={speedUp}>
         {t('Speed up')}
       </Button>
     </div>

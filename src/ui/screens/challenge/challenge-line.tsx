@@ -2,7 +2,7 @@
 // nothing is moving.
 
 import { t } from '../../../language/translate.ts';
-import type { Attempt } from '../../../scenes/attempt.ts';
+import type { ChallengeAttempt } from '../../../scenes/attempt.ts';
 import { Ticked } from '../../components/ticked.tsx';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
 import { useSessionState } from '../../state/cluster/live.ts';
@@ -21,7 +21,10 @@ const instructions = (): Readonly<Partial<Record<Tool, string>>> => ({
 const cutInBank = (): string =>
   t('Click a store or a client to cut it off from everyone, or to reconnect it.');
 
-function waitingWords({ goals, failed, solvedAt }: Attempt, playing: boolean): string | null {
+function waitingWords(
+  { goals, failed, solvedAt }: ChallengeAttempt,
+  playing: boolean,
+): string | null {
   if (failed !== null || solvedAt !== null) return null;
   if (!playing) return t('Time is paused. Your actions take effect when you press Run.');
   return goals.includes(null)

@@ -5,7 +5,7 @@ import { bytesOf, type Bytes } from '../../../base/bytes.ts';
 import { SUGGESTED_KEYS } from '../../../base/people.ts';
 import type { Challenge } from '../../../scenes/scene-format.ts';
 import { recentWrites } from '../../../projections/topics/raft/writes.ts';
-import { brokenWords } from '../../../projections/topics/rules/broken-words.ts';
+import { violationHeading } from '../../../projections/topics/rules/violation-words.ts';
 import { hasLostEntries } from '../../../projections/state/recovery.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
@@ -14,39 +14,39 @@ import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Phrased } from '../../components/phrased.tsx';
 import { sentence } from '../../components/sentence.tsx';
-import { isOwn } from '../../state/library/own-scenes.ts';
+import { isCustomScene } from '../../state/library/custom-scenes.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { useLive, useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
 import { act } from '../../actions/tools.ts';
 import { t } from '../../../language/translate.ts';
-import { toolActions } from '../../actions/table/hand-actions.ts';
+import { toolActions } from '../../actions/table/tool-actions.ts';
 import { useActions } from '../../panels/action-bar/use-actions.ts';
 import { pinsNow } from '../../state/view/use-view.ts';
 import { moveWords, readAccounts, startTransfer, tellersOf } from '../../actions/move-money.ts';
 import { CapacityTools } from './capacity-tools.tsx';
 import { ChallengeLine } from './challenge-line.tsx';
 import { OperatorConsole } from './operator-console.tsx';
-import { hasBusyStores, isOperated } from './operator-lines.ts';
+import { hasBusyStores, usesPdCtl } from './operator-lines.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
-import { voiceAt } from '../../state/lesson/scene-voice.ts';
+import { perspectiveAt } from '../../state/lesson/scene-perspective.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { select } from '../../state/selection/viewer-store.ts';
 
 /** The one-click write and read that are suggested for each client. */
-function asksOf(world: World, _now: Micros, region: RegionId): readonly Asks[] {
+function requestsOf(world: World, _now: Micros, region: RegionId): readonly ClientRequests[] {
   const clients = Object.keys(world.clients);
-  const asked = Object.values(world.clients)
+  const puts = Object.values(world.clients)
     .flatMap(({ ended, open }) => [...ended, ...open])
     .toSorted((a, b) => a.op - b.op)
     .flatMap(({ request, startedAt }) =>
       request.type === 'put' ? [{ ...request, startedAt }] : [],
     );
-  const own = asked.find(
-    ({ startedAt }) => voiceAt(useScene.getState(), startedAt).actor === 'you',
+  const own = puts.find(
+    ({ startedAt }) => perspectiveAt(useScene.getState(), startedAt).actor === 'you',
   );
   const stored = recentWrites(world, region, SUGGESTED_KEYS.length);
-  const last = asked.at(-1) ?? stored.at(-1);
-  const known = new Set([...stored, ...asked].map(({ key }) => key));
+  const last = puts.at(-1) ?? stored.at(-1);
+  const known = new Set([...stored, ...puts].map(({ key }) => key));
   const next = SUGGESTED_KEYS.find((name) => !known.has(name)) ?? 'ann';
   return clients.map((client) => {
     // With two clients, both use the same key so that they conflict.
@@ -58,7 +58,7 @@ function asksOf(world: World, _now: Micros, region: RegionId): readonly Asks[] {
   });
 }
 
-interface Asks {
+interface ClientRequests {
   readonly client: NodeId;
   /** Whether this is the only client, in which case its name is omitted. */
   readonly alone: boolean;
@@ -72,12 +72,12 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
   const session = useSession();
   const { playing } = useSessionState();
   const { allow } = challenge;
-  const own = useScene(({ scene }) => scene !== null && isOwn(scene.id));
+  const own = useScene(({ scene }) => scene !== null && isCustomScene(scene.id));
   const isBusy = useScene(({ scene }) => scene !== null && hasBusyStores(scene));
   const { narrow } = useScreenKind();
   const isSolved = useAttempt(({ winningRecord }) => winningRecord !== null);
   const typed = isBusy ? allow.filter((verb) => verb !== 'join') : allow;
-  const hasConsole = isOperated({ allow: typed });
+  const hasConsole = usesPdCtl({ allow: typed });
   // A win can come in the middle of a line. Without the console, the remaining letters would act as shortcuts.
   if (isSolved && (!hasConsole || narrow)) return null;
   return (
@@ -111,13 +111,13 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
 }
 
 /** A challenge allows a tool by listing its console verb. */
-const POINTED: readonly string[] = ['kill', 'restart', 'pause', 'cut', 'campaign'];
+const TARGETED_VERBS: readonly string[] = ['kill', 'restart', 'pause', 'cut', 'campaign'];
 
 /** Each tool asks for its target, so that no action from the budget is wasted on a forgotten selection. */
 function Tools({ allow }: { allow: readonly string[] }) {
   const live = useLive();
   const tools = useActions(() =>
-    POINTED.filter((verb) => allow.includes(verb)).flatMap(
+    TARGETED_VERBS.filter((verb) => allow.includes(verb)).flatMap(
       (verb) => toolActions().find(({ tool }) => tool === verb) ?? [],
     ),
   );
@@ -133,7 +133,7 @@ const isKeyed = (verb: string): boolean => verb === 'put' || verb === 'get';
 /** Built-in challenges are designed for the keys that the buttons suggest. A custom one may need any key and value. */
 function KeyTools({ allow }: { allow: readonly string[] }) {
   const session = useSession();
-  const clients = useModel(asksOf);
+  const clients = useModel(requestsOf);
   const [name, setName] = useState(clients[0]?.last ?? 'ann');
   const [value, setValue] = useState('1');
   const key = bytesOf(name.trim());
@@ -178,7 +178,7 @@ function KeyTools({ allow }: { allow: readonly string[] }) {
 
 function ClientTools({ allow }: { allow: readonly string[] }) {
   const session = useSession();
-  const clients = useModel(asksOf);
+  const clients = useModel(requestsOf);
   return clients.map(({ client, alone, write, read }) => {
     const key = read ?? write.key;
     const who = alone ? '' : `${client}: `;
@@ -288,27 +288,31 @@ export function RefereeChip() {
   const broken = useAttempt((state) => state.attempt?.broken ?? NONE);
   const [first] = broken;
   const failed = useAttempt((state) => (state.attempt?.failed ?? null) !== null);
-  const isWell = first === undefined && !failed;
+  const isSafe = first === undefined && !failed;
   // The safety checks excuse what an unsafe recovery loses, but the promise to the client is still broken.
   const hasLost = useModel(({ recovery }) => hasLostEntries(recovery), []);
-  const well = hasLost ? t('writes were lost, as the recovery warned') : t('no promise is broken');
+  const safeWords = hasLost
+    ? t('writes were lost, as the recovery warned')
+    : t('no promise is broken');
   const isSolved = useAttempt(({ winningRecord }) => winningRecord !== null);
   // A capacity challenge puts no safety guarantee at risk.
   const isBusy = useScene(({ scene }) => scene !== null && hasBusyStores(scene));
   const progress = isSolved ? t('the goal is met') : t('the goal is not met yet');
-  const verdict = failed ? t('this attempt failed') : isBusy && !hasLost ? progress : well;
-  const isNeutral = isWell && (hasLost || !isSolved);
+  const verdict = failed ? t('this attempt failed') : isBusy && !hasLost ? progress : safeWords;
+  const isNeutral = isSafe && (hasLost || !isSolved);
   const { source } = useLive();
   const found = useSessionState().violations.find(({ violation }) => violation.name === first);
   return (
     <p
       className="referee"
-      data-broken={!isWell || undefined}
+      data-broken={!isSafe || undefined}
       data-neutral={isNeutral || undefined}
       role="status"
     >
-      {!isNeutral && <Icon name={isWell ? 'check' : 'close'} />}
-      {t('Referee: {verdict}', { verdict: first === undefined ? verdict : brokenWords(first) })}
+      {!isNeutral && <Icon name={isSafe ? 'check' : 'close'} />}
+      {t('Referee: {verdict}', {
+        verdict: first === undefined ? verdict : violationHeading(first),
+      })}
       {found !== undefined && (
         <button type="button" onClick={() => source.lookBack.toRecord(found.violation.record)}>
           {t('Show')}
@@ -325,7 +329,7 @@ export function BrokenChip() {
   return (
     <p className="referee" data-broken role="status">
       <Icon name="close" />
-      {brokenWords(first.violation.name)}
+      {violationHeading(first.violation.name)}
     </p>
   );
 }

@@ -14,17 +14,17 @@ import { useLiveModel } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { noteSolved } from '../../state/library/progress.ts';
 import { useHintsRead } from './challenge-hints.tsx';
-import type { Attempt } from '../../../scenes/attempt.ts';
+import type { ChallengeAttempt } from '../../../scenes/attempt.ts';
 import { useOpenTask } from '../../state/lesson/task-store.ts';
 import { HandInLink } from './hand-in-link.tsx';
-import { OnwardButton } from './onward-button.tsx';
-import { onwardWay } from './onward-way.ts';
+import { NextButton } from './next-button.tsx';
+import { nextLink } from './next-challenge.ts';
 import { WinningMoment } from './winning-moment.tsx';
 
 interface Props {
   readonly scene: Scene;
   readonly challenge: Challenge;
-  readonly attempt: Attempt;
+  readonly attempt: ChallengeAttempt;
 }
 
 export function ChallengeWin({ scene, challenge, attempt }: Props): ReactNode {
@@ -60,7 +60,7 @@ export function ChallengeWin({ scene, challenge, attempt }: Props): ReactNode {
         </p>
       )}
       <div className="challenge-ways">
-        {screen === 'task' ? <NextTask /> : <OnwardButton {...onwardWay(scene.id, screen)} />}
+        {screen === 'task' ? <NextTask /> : <NextButton {...nextLink(scene.id, screen)} />}
         <Button look="link" onClick={() => backTo(Infinity)}>
           {rule === undefined ? t('Try again') : t('Try it with another rule')}
         </Button>
@@ -85,10 +85,10 @@ function NextTask(): ReactNode {
   const onward = useOpenTask((task) => task?.onward);
   if (onward === undefined) return null;
   const { words, nextTitle, go } = onward;
-  if (nextTitle === null) return <OnwardButton words={words()} go={go} />;
+  if (nextTitle === null) return <NextButton words={words()} go={go} />;
   return (
     <>
-      <OnwardButton words={t('Next task: {title}', { title: nextTitle() })} go={go} />
+      <NextButton words={t('Next task: {title}', { title: nextTitle() })} go={go} />
       <Button look="link" onClick={openList}>
         {t('All tasks')}
       </Button>

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage } from '../../../testing/dom/open-page.ts';
-import { FIRST_STEP, ownLessonLink } from '../../../testing/fixtures/own-lesson.ts';
+import { FIRST_STEP, customLessonLink } from '../../../testing/fixtures/custom-lesson.ts';
 import {
   headlineOf,
   lastCommands,
@@ -28,7 +28,7 @@ const RULES = [
 
 function openChallenge(fields: object, cluster: object = {}): Promise<DomPage> {
   const challenge = { ...CHALLENGE, ...fields };
-  const link = ownLessonLink({
+  const link = customLessonLink({
     script: [FIRST_STEP],
     cluster: { stores: 3, ...cluster },
     challenge,

@@ -7,7 +7,7 @@ import { noteWords, ruleOffWords } from '../../../grading/diagnosis-words.ts';
 import { goalsMet, isRun, type Diagnosis } from '../../../grading/diagnosis.ts';
 import { listedResult } from '../../../grading/hand-in-list.ts';
 import type { HandIn } from '../../../grading/hand-in.ts';
-import { Marker } from '../../../grading/marks.ts';
+import { WorkGrader } from '../../../grading/work-grader.ts';
 import { workOfHandIn } from '../../../grading/work.ts';
 import { t } from '../../../language/translate.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
@@ -19,7 +19,7 @@ import { BigButton } from '../../components/big-button.tsx';
 import { Goals } from './challenge-goals.tsx';
 import { CloseTools } from '../bars/close-tools.tsx';
 import { sceneNamed } from '../../state/library/known-scenes.ts';
-import { keepScene } from '../../state/library/own-scenes.ts';
+import { storeScene } from '../../state/library/custom-scenes.ts';
 import { openScene } from '../../actions/lesson/scene-player.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
 
@@ -89,7 +89,7 @@ export function HandInColumn({ scene, handIn }: Props) {
           </li>
         ))}
       </ol>
-      <BigButton icon="play" onClick={() => openScene(keepScene(scene))}>
+      <BigButton icon="play" onClick={() => openScene(storeScene(scene))}>
         {t('Try it yourself')}
       </BigButton>
       <p className="lesson-foot">{t('Loom has replayed this run and judged it again.')}</p>
@@ -104,14 +104,14 @@ function useDiagnosis(scene: Scene, handIn: HandIn): Diagnosis | undefined {
   useEffect(() => {
     const { judges, end } = startJudges();
     const assignment = assignmentOfChallenges([{ scene, isOwn: false }]);
-    let isWanted = true;
-    new Marker(assignment, LIBRARY, judges)
+    let isMounted = true;
+    new WorkGrader(assignment, LIBRARY, judges)
       .mark(workOfHandIn(handIn, [scene.id]))
-      .then((marks) => isWanted && setDiagnosis(Object.values(marks)[0]))
+      .then((marks) => isMounted && setDiagnosis(Object.values(marks)[0]))
       .catch(reportFailure)
       .finally(end);
     return () => {
-      isWanted = false;
+      isMounted = false;
       end();
     };
   }, [scene, handIn]);

@@ -15,7 +15,7 @@ import { saveHandIn } from '../../actions/save-hand-in.ts';
 import { copy } from '../../platform/copy.ts';
 import { addressOf, linksLeadNowhere } from '../../platform/public-address.ts';
 import { useSession } from '../../state/cluster/live.ts';
-import { isOwn } from '../../state/library/own-scenes.ts';
+import { isCustomScene } from '../../state/library/custom-scenes.ts';
 import { useHintsRead } from './challenge-hints.tsx';
 import { shownThread } from '../../actions/lesson/scene-threads.ts';
 
@@ -50,7 +50,7 @@ function HandIn({ scene, challenge }: Props) {
     // The views' session would link to the moment on the screen, which may come before the win.
     const made = await (shownThread()?.on.session ?? session).link();
     if (!made.ok) return setSaid(made.reason);
-    const address = `${addressOf('')}${handInQuery(handedIn)}${made.fragment}${isOwn(scene.id) ? carryScene(scene) : ''}`;
+    const address = `${addressOf('')}${handInQuery(handedIn)}${made.fragment}${isCustomScene(scene.id) ? carryScene(scene) : ''}`;
     const copied = await copy({
       text: address,
       title: t('Link to hand in'),

@@ -2,8 +2,13 @@
 
 import { useLayoutEffect, useRef, useState, type FormEvent, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
-import { useRealTime } from '../../actions/lesson/learn-time.ts';
-import { addLine, linesOf, stepThrough, type Recall } from '../../actions/recall.ts';
+import { useRealTime } from '../../actions/lesson/lesson-speed.ts';
+import {
+  addLine,
+  lineHistoryOf,
+  stepThrough,
+  type PromptInput,
+} from '../../actions/line-history.ts';
 import { Button } from '../../components/button.tsx';
 import { Ticked } from '../../components/ticked.tsx';
 import { useLive, useModel } from '../../state/cluster/live.ts';
@@ -13,7 +18,7 @@ import { operatorLines } from './operator-lines.ts';
 /** Every attempt has a new cluster, so drills share one command history and do not evict those of stored clusters. */
 const DRILLS = 'drills';
 
-const typed = (text: string): Recall => ({ text, recalled: null });
+const typed = (text: string): PromptInput => ({ text, recalled: null });
 
 export function OperatorConsole({ allow }: { allow: readonly string[] }) {
   const live = useLive();
@@ -58,7 +63,9 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
   const recall = (event: KeyboardEvent): void => {
     if (!['ArrowUp', 'ArrowDown'].includes(event.key) || event.nativeEvent.isComposing) return;
     event.preventDefault();
-    setPrompt(stepThrough(linesOf(DRILLS), prompt, event.key === 'ArrowUp' ? 1 : -1) ?? prompt);
+    setPrompt(
+      stepThrough(lineHistoryOf(DRILLS), prompt, event.key === 'ArrowUp' ? 1 : -1) ?? prompt,
+    );
   };
   return (
     <form className="operator-console" onSubmit={(event) => void send(event)}>

@@ -3,7 +3,7 @@
 
 import { t } from '../../../language/translate.ts';
 import type { Challenge, Scene } from '../../../scenes/scene-format.ts';
-import { storesOf } from '../../../projections/topics/cluster/questions.ts';
+import { storesOf } from '../../../projections/topics/cluster/selectors.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { nextStore } from '../../../sim/commands/nodes.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
@@ -61,7 +61,7 @@ const GROUPS: Readonly<Record<string, Group>> = {
 };
 
 /** These commands change nothing, so every challenge allows them. */
-const LOOKS: Group = {
+const READ_ONLY: Group = {
   purpose: () => t('Inspect the cluster'),
   lines: () => ['store', 'region', 'operator show', 'scheduler show'],
 };
@@ -72,7 +72,7 @@ function labelsOf({ pd }: World): string[] {
 }
 
 /** Whether the challenge is solved with pd-ctl's commands, which have no buttons. */
-export const isOperated = ({ allow }: Pick<Challenge, 'allow'>): boolean =>
+export const usesPdCtl = ({ allow }: Pick<Challenge, 'allow'>): boolean =>
   allow.some((word) => Object.hasOwn(GROUPS, word));
 
 /** Whether this is a capacity challenge. It has buttons for adding capacity, so `join` alone needs no command line. */
@@ -88,7 +88,7 @@ export function operatorLines(
       ? storesOf(world).map((id: NodeId) => line.replace('STORE', id))
       : [line];
   const allowed = Object.entries(GROUPS).filter(([word]) => allow.includes(word));
-  return [LOOKS, ...allowed.map(([, group]) => group)].map(({ purpose, lines }) => ({
+  return [READ_ONLY, ...allowed.map(([, group]) => group)].map(({ purpose, lines }) => ({
     purpose: purpose(),
     lines: lines(world).flatMap(forEachStore),
   }));

@@ -4,7 +4,7 @@
 import { useEffect, useSyncExternalStore, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { Challenge } from '../../../scenes/scene-format.ts';
-import { EMPTY_HAND } from '../../actions/touch.ts';
+import { NO_TOOL } from '../../actions/apply-tool.ts';
 import { Button } from '../../components/button.tsx';
 import { useLive } from '../../state/cluster/live.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
@@ -17,7 +17,7 @@ export function WinningMoment({ moment }: { readonly moment: Challenge['moment']
   useEffect(() => {
     if (record === null) return undefined;
     session.stop();
-    setViewer(EMPTY_HAND);
+    setViewer(NO_TOOL);
     source.lookBack.toRecord(record);
     // If a program or demo continues after the win, return to the present to show it.
     const driven = session.timesDriven();

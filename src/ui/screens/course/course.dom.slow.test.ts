@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';
 import { queryOf } from '../../../testing/dom/learner-page.ts';
-import { ownLessonLink } from '../../../testing/fixtures/own-lesson.ts';
+import { customLessonLink } from '../../../testing/fixtures/custom-lesson.ts';
 
 const DONE = { answered: [], done: true };
 const localStorage = {
@@ -58,7 +58,7 @@ test('each row and door opens its own screen, which leads back to its list', asy
 });
 
 test('a class file offers the teacher’s lessons, but not the teachers’ pages', async () => {
-  const links = ['One', 'Two'].map((title) => ownLessonLink({ title }));
+  const links = ['One', 'Two'].map((title) => customLessonLink({ title }));
   const page = await openPage('?course&storage=memory', {
     prepare({ document }) {
       const lessons = links.map((link) => `<meta name="loom-lesson" content="${link}">`);

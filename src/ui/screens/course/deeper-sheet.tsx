@@ -11,7 +11,7 @@ import {
 } from '../../../lessons/road.ts';
 import type { IconName } from '../../components/icon.tsx';
 import { navigate } from '../../navigation/navigate.ts';
-import { ActionRow, ItemRow, Rows, SchedulesRow } from './rows.tsx';
+import { ActionRow, ItemRow, RowGroup, SchedulesRow } from './row-group.tsx';
 
 export const deeperIn = (chapter: Chapter): ItemPlace[] =>
   ITEMS.filter((item) => item.chapter === chapter && !ROAD.includes(item));
@@ -72,7 +72,7 @@ export function DeeperSheet({ chapter, id }: { readonly chapter: Chapter; readon
       {filled.map((kinds) => (
         <div key={kinds[0]}>
           {kinds.map((kind) => (
-            <Rows key={kind} Heading="h3" {...HEADS[kind]()}>
+            <RowGroup key={kind} Heading="h3" {...HEADS[kind]()}>
               {itemsOf(kind).map((place) => (
                 <ItemRow key={place.id} place={place} />
               ))}
@@ -84,7 +84,7 @@ export function DeeperSheet({ chapter, id }: { readonly chapter: Chapter; readon
                 />
               )}
               {kind === 'puzzle' && <SchedulesRow />}
-            </Rows>
+            </RowGroup>
           ))}
         </div>
       ))}

@@ -4,8 +4,8 @@ import { sceneText } from '../../../scenes/scene-words.ts';
 import { t } from '../../../language/translate.ts';
 import type { ItemPlace } from '../../../lessons/road.ts';
 import { DRILLS, sceneOf } from './items.ts';
-import { DoorPage } from './road-frame.tsx';
-import { ItemRow, Rows } from './rows.tsx';
+import { LandingPage } from './road-frame.tsx';
+import { ItemRow, RowGroup } from './row-group.tsx';
 
 function taskOf(place: ItemPlace): string {
   const task = sceneOf(place)?.challenge?.task;
@@ -13,12 +13,12 @@ function taskOf(place: ItemPlace): string {
 }
 
 export const ForOperators = () => (
-  <DoorPage
+  <LandingPage
     title={t('For operators')}
     about={t('Rehearse what you will be paged for. Most drills take pd-ctl’s own commands.')}
   >
     <div className="road-sheet">
-      <Rows
+      <RowGroup
         icon="disk"
         title={t('Drills')}
         about={t('They go from routine work to the last resort. Each has a cluster of its own.')}
@@ -26,7 +26,7 @@ export const ForOperators = () => (
         {DRILLS.map((place) => (
           <ItemRow key={place.id} place={place} about={taskOf(place)} />
         ))}
-      </Rows>
+      </RowGroup>
     </div>
-  </DoorPage>
+  </LandingPage>
 );

@@ -6,7 +6,7 @@ import { ownedText } from '../../../language/authored.ts';
 import { t } from '../../../language/translate.ts';
 import { BUILT_IN } from '../../../lessons/catalogue.ts';
 import { EXPERIMENT_SOURCES } from '../../../lessons/experiments/sources.ts';
-import { familyOf, isBookend, ITEMS, type ItemPlace } from '../../../lessons/road.ts';
+import { familyOf, isOpeningOrClosing, ITEMS, type ItemPlace } from '../../../lessons/road.ts';
 import type { SceneSource } from '../../../scenes/scene-format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { PUZZLE_FILES } from '../../../puzzles/built-in-files.ts';
@@ -47,4 +47,4 @@ export function titleOf(place: ItemPlace): string {
 const BOOKEND_MINUTES = 0.5;
 
 export const minutesOf = (place: ItemPlace): number | null =>
-  isBookend(place) ? BOOKEND_MINUTES : (sceneOf(place)?.minutes ?? null);
+  isOpeningOrClosing(place) ? BOOKEND_MINUTES : (sceneOf(place)?.minutes ?? null);

@@ -5,7 +5,7 @@ import { navigate } from '../../navigation/navigate.ts';
 import { goToBank } from '../../actions/open-bank.ts';
 import type { Live } from '../../state/cluster/live.ts';
 
-export function openItem(place: ItemPlace, live: Live): void {
+export function openCourseItem(place: ItemPlace, live: Live): void {
   switch (familyOf(place)) {
     case 'scene':
       return navigate({ screen: 'scene', source: place.id });

@@ -3,7 +3,7 @@
 import { t } from '../../../language/translate.ts';
 import { chooseScreen, openWorkbench } from '../../actions/cluster-screen.ts';
 import { LanguageButton } from '../../panels/top-bar/language-button.tsx';
-import { LookMenu } from '../../panels/top-bar/look-menu.tsx';
+import { AppearanceMenu } from '../../panels/top-bar/appearance-menu.tsx';
 import { ThemeButton } from '../../panels/top-bar/theme-button.tsx';
 import { Button } from '../../components/button.tsx';
 import { Icon, Logo } from '../../components/icon.tsx';
@@ -73,11 +73,11 @@ function PhoneButtons() {
   return (
     <>
       <Button look="bare" icon="search" aria-label={t('Search')} onClick={() => openPalette()} />
-      <LookMenu>
+      <AppearanceMenu>
         <MenuItem icon="help" onSelect={() => openHelp()}>
           {t('Help')}
         </MenuItem>
-      </LookMenu>
+      </AppearanceMenu>
     </>
   );
 }

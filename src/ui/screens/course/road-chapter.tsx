@@ -11,12 +11,19 @@ import { navigate, replaceRoute, routeNow, useRoute } from '../../navigation/nav
 import { deeperIn, DeeperSheet } from './deeper-sheet.tsx';
 import { Emphasized } from '../../components/emphasized.tsx';
 import { minutesOf, titleOf } from './items.ts';
-import { leadOf, markOf, noteOf, onwardOf, shortNoteOf, type Earned } from './marks.ts';
+import {
+  continueLabel,
+  itemProgressOf,
+  noteOf,
+  nextInCourse,
+  shortNoteOf,
+  type Achievements,
+} from './item-progress.ts';
 import { Sketch } from './sketches.tsx';
 
 interface Props {
   readonly chapter: Chapter;
-  readonly earned: Earned;
+  readonly earned: Achievements;
   /** The road is drawn as completed up to this index of `ROAD`. */
   readonly reached: number;
 }
@@ -49,7 +56,7 @@ export function RoadChapter({ chapter, earned, reached }: Props) {
         </div>
         <ol className="road-stops">
           {ROAD.filter((place) => place.chapter === chapter).map((place) => (
-            <Place key={place.id} place={place} earned={earned} reached={reached} />
+            <RoadStop key={place.id} place={place} earned={earned} reached={reached} />
           ))}
         </ol>
         <button
@@ -69,7 +76,11 @@ export function RoadChapter({ chapter, earned, reached }: Props) {
   );
 }
 
-function Place({ place, earned, reached }: Omit<Props, 'chapter'> & { readonly place: ItemPlace }) {
+function RoadStop({
+  place,
+  earned,
+  reached,
+}: Omit<Props, 'chapter'> & { readonly place: ItemPlace }) {
   const { verticalRoad } = useScreenKind();
   const index = ROAD.indexOf(place);
   const isNext = index === reached;
@@ -81,7 +92,7 @@ function Place({ place, earned, reached }: Omit<Props, 'chapter'> & { readonly p
       <button
         type="button"
         className="road-stop"
-        data-earned={markOf(place, earned).kind}
+        data-earned={itemProgressOf(place, earned).kind}
         aria-current={isNext ? 'step' : undefined}
         title={isOnlyDisc ? `${placeLabel(place)} · ${titleOf(place)}` : undefined}
         onClick={() => navigate({ screen: 'scene', source: place.id })}
@@ -100,20 +111,20 @@ function Place({ place, earned, reached }: Omit<Props, 'chapter'> & { readonly p
 
 interface WordsProps {
   readonly place: ItemPlace;
-  readonly earned: Earned;
+  readonly earned: Achievements;
   readonly isNext: boolean;
 }
 
 function StopWords({ place, earned, isNext }: WordsProps) {
   const { verticalRoad } = useScreenKind();
-  const { kind } = markOf(place, earned);
+  const { kind } = itemProgressOf(place, earned);
   const title = titleOf(place);
   const minutes = minutesOf(place) ?? 0;
   const note = () => {
     if (!isNext) return (verticalRoad ? noteOf : shortNoteOf)(place, earned);
     if (!verticalRoad)
       return <Emphasized parts={rich('<strong>Next</strong> · {minutes} min', { minutes })} />;
-    return onwardOf(earned).kind === 'start'
+    return nextInCourse(earned).kind === 'start'
       ? t('Start · {minutes} min', { minutes })
       : t('Continue · {minutes} min', { minutes });
   };
@@ -134,11 +145,11 @@ function StopWords({ place, earned, isNext }: WordsProps) {
 const BookendWords = ({ place, earned, isNext }: WordsProps) =>
   isNext ? (
     <>
-      <strong>{titleOf(place)}</strong> <small>{leadOf(onwardOf(earned))}</small>
+      <strong>{titleOf(place)}</strong> <small>{continueLabel(nextInCourse(earned))}</small>
     </>
   ) : (
     <small>
       {placeLabel(place)} · {titleOf(place)}{' '}
-      {markOf(place, earned).kind === 'seen' && <span className="unseen">{t('Seen')}</span>}
+      {itemProgressOf(place, earned).kind === 'seen' && <span className="unseen">{t('Seen')}</span>}
     </small>
   );

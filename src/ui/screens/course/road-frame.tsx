@@ -25,13 +25,13 @@ export function RoadFrame({ isDoor = false, children }: Props) {
   );
 }
 
-interface DoorProps {
+interface LandingProps {
   readonly title: string;
   readonly about: string;
   readonly children: ReactNode;
 }
 
-export const DoorPage = ({ title, about, children }: DoorProps) => (
+export const LandingPage = ({ title, about, children }: LandingProps) => (
   <RoadFrame isDoor>
     <div className="road-head">
       <h1>{title}</h1>

@@ -9,16 +9,23 @@ import { useScreenKind } from '../../components/use-size.ts';
 import { navigate } from '../../navigation/navigate.ts';
 import { Emphasized } from '../../components/emphasized.tsx';
 import { minutesOf, STOPS, titleOf } from './items.ts';
-import { leadOf, markOf, onwardOf, stopsWith, type Earned, type Onward } from './marks.ts';
+import {
+  continueLabel,
+  itemProgressOf,
+  nextInCourse,
+  stopsWith,
+  type Achievements,
+  type NextInCourse,
+} from './item-progress.ts';
 
-export function RoadHead({ earned }: { readonly earned: Earned }) {
+export function RoadHead({ earned }: { readonly earned: Achievements }) {
   const { phone, verticalRoad } = useScreenKind();
-  const onward = onwardOf(earned);
+  const upNext = nextInCourse(earned);
   const minutes = ROAD.reduce((sum, place) => sum + (minutesOf(place) ?? 0), 0);
   const seen = stopsWith(earned, 'seen', 'correct').length;
   const correct = stopsWith(earned, 'correct').length;
   // In the vertical layout, the next stop itself serves as the Continue button.
-  const isAtStop = verticalRoad && (onward.kind === 'start' || onward.kind === 'continue');
+  const isAtStop = verticalRoad && (upNext.kind === 'start' || upNext.kind === 'continue');
   return (
     <div className="road-head">
       <h1>{t('One road through TiKV.')}</h1>
@@ -31,11 +38,11 @@ export function RoadHead({ earned }: { readonly earned: Earned }) {
         ])}
       </p>
       <div className="road-onward">
-        {!isAtStop && <Continue onward={onward} />}
+        {!isAtStop && <Continue onward={upNext} />}
         <div className="road-tally">
           <span className="road-pips" aria-hidden="true">
             {STOPS.map((place) => (
-              <i key={place.id} data-earned={markOf(place, earned).kind} />
+              <i key={place.id} data-earned={itemProgressOf(place, earned).kind} />
             ))}
           </span>
           <span data-any={correct > 0 || undefined}>
@@ -59,8 +66,8 @@ export function RoadHead({ earned }: { readonly earned: Earned }) {
 /** A longer title gets a smaller font, so that the button stays about as wide as a chapter. */
 const LONG_TITLE = 34;
 
-function Continue({ onward }: { readonly onward: Onward }) {
-  const place = onward.kind === 'workbench' ? null : onward.place;
+function Continue({ onward: upNext }: { readonly onward: NextInCourse }) {
+  const place = upNext.kind === 'workbench' ? null : upNext.place;
   const title = place === null ? t('Try your own ideas on the workbench') : titleOf(place);
   return (
     <button
@@ -73,7 +80,7 @@ function Continue({ onward }: { readonly onward: Onward }) {
     >
       <Icon name={place === null ? 'panels' : 'play'} size={22} />
       <span>
-        <small>{leadOf(onward)}</small> <strong>{title}</strong>
+        <small>{continueLabel(upNext)}</small> <strong>{title}</strong>
       </span>
     </button>
   );

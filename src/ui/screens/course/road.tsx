@@ -8,12 +8,12 @@ import { useScreenKind } from '../../components/use-size.ts';
 import { navigate, useNavigation, useRoute } from '../../navigation/navigate.ts';
 import { offersTeaching } from '../../navigation/page-meta.ts';
 import { DRILLS } from './items.ts';
-import { nextOnRoad } from './marks.ts';
+import { nextOnRoad } from './item-progress.ts';
 import { RoadChapter } from './road-chapter.tsx';
 import { RoadFrame } from './road-frame.tsx';
 import { RoadHead } from './road-head.tsx';
 import { TeachersLessons } from './teachers-lessons.tsx';
-import { useEarned } from './use-earned.ts';
+import { useAchievements } from './use-achievements.ts';
 import { YourAssignments } from './your-assignments.tsx';
 
 /** Must match the columns in road.css. The two links take the last cell of the second row. */
@@ -22,11 +22,11 @@ const ROWS = [CHAPTERS.slice(0, COLUMNS), CHAPTERS.slice(COLUMNS)];
 const SECOND_ROW = ROAD.findIndex(({ chapter }) => chapter === CHAPTERS[COLUMNS]);
 
 export function Road() {
-  const earned = useEarned();
+  const earned = useAchievements();
   const next = nextOnRoad(earned);
   const reached = next === null ? ROAD.length : ROAD.indexOf(next);
   const { verticalRoad } = useScreenKind();
-  useScrollToWhatMatters();
+  useScrollToCurrent();
   return (
     <RoadFrame>
       <RoadHead earned={earned} />
@@ -38,11 +38,11 @@ export function Road() {
             {chapters.map((chapter) => (
               <RoadChapter key={chapter.id} chapter={chapter} earned={earned} reached={reached} />
             ))}
-            {!verticalRoad && i === ROWS.length - 1 && <Doors />}
+            {!verticalRoad && i === ROWS.length - 1 && <AudienceLinks />}
           </div>
         ))}
       </div>
-      {verticalRoad && <Doors />}
+      {verticalRoad && <AudienceLinks />}
     </RoadFrame>
   );
 }
@@ -51,7 +51,7 @@ const reveal = (selector: string): void =>
   document.querySelector(selector)?.scrollIntoView({ block: 'nearest' });
 
 /** Scrolls to the open “Go deeper” section, or else the next stop in the vertical layout. Back and reload keep their position. */
-function useScrollToWhatMatters(): void {
+function useScrollToCurrent(): void {
   const fold = useRoute((route) => (route.screen === 'course' ? route.fold : undefined));
   const { verticalRoad } = useScreenKind();
   const shown = useRef<{ readonly fold: string | undefined }>(null);
@@ -67,19 +67,19 @@ function useScrollToWhatMatters(): void {
   }, [fold, verticalRoad]);
 }
 
-const Doors = () => (
+const AudienceLinks = () => (
   <nav
     className="road-doors"
     aria-label={offersTeaching() ? t('Operators and teachers') : t('For operators')}
   >
-    <Door
+    <AudienceLink
       screen="operators"
       icon="disk"
       title={t('For operators')}
       about={t('{count} drills for what you will be paged for', { count: DRILLS.length })}
     />
     {offersTeaching() && (
-      <Door
+      <AudienceLink
         screen="teachers"
         icon="stage"
         title={t('For teachers')}
@@ -89,14 +89,14 @@ const Doors = () => (
   </nav>
 );
 
-interface DoorProps {
+interface AudienceLinkProps {
   readonly screen: 'operators' | 'teachers';
   readonly icon: IconName;
   readonly title: string;
   readonly about: string;
 }
 
-const Door = ({ screen, icon, title, about }: DoorProps) => (
+const AudienceLink = ({ screen, icon, title, about }: AudienceLinkProps) => (
   <button type="button" className="road-door" onClick={() => navigate({ screen })}>
     <Icon name={icon} />
     <span>

@@ -6,11 +6,11 @@ import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { Ticked } from '../../components/ticked.tsx';
 import { navigate } from '../../navigation/navigate.ts';
-import { joined } from '../../state/library/joined.ts';
+import { assignments } from '../../state/library/joined-assignments.ts';
 
 export function YourAssignments() {
   const [problem, setProblem] = useState('');
-  const stored = joined.use(({ entries }) => entries);
+  const stored = assignments.use(({ entries }) => entries);
   if (stored.length === 0) return null;
   const open = async (body: string): Promise<void> => {
     const done = (await import('../homework/homework-store.ts')).loadHomework(body);

@@ -3,16 +3,16 @@
 import type { ReactNode } from 'react';
 import { must } from '../../../base/assert.ts';
 import { t } from '../../../language/translate.ts';
-import type { Bookend } from '../../../lessons/road.ts';
+import type { OpeningOrClosing } from '../../../lessons/road.ts';
 import { topicOf } from '../../../projections/pictures/cluster/topics/all.ts';
-import type { Ending } from '../../../scenes/scene-ending.ts';
+import type { SceneEnding } from '../../../scenes/scene-ending.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { sceneTitle, stepWords } from '../../../scenes/scene-words.ts';
 import { Button } from '../../components/button.tsx';
 import { useFittingScale } from '../../components/use-fitting-scale.ts';
 import { useSize } from '../../components/use-size.ts';
 import { navigate, routeNow, useRoute } from '../../navigation/navigate.ts';
-import { regionShown } from '../../state/cluster/readings.ts';
+import { regionShown } from '../../state/cluster/world-queries.ts';
 import { needsColumns } from '../../state/view/regions-shown.ts';
 import { DetachedPicture } from '../../views/cluster/detached-picture.tsx';
 import { useEndings, type FindScene } from './use-endings.ts';
@@ -55,8 +55,8 @@ export function BothDesigns({ closing, find, onReplay = goTo }: Props): ReactNod
 }
 
 interface DesignProps {
-  readonly side: Bookend;
-  readonly ending: Ending;
+  readonly side: OpeningOrClosing;
+  readonly ending: SceneEnding;
   readonly children?: ReactNode;
 }
 
@@ -83,13 +83,13 @@ function Design({ side, ending, children }: DesignProps): ReactNode {
 }
 
 /** The back row needs large text, so a presentation enlarges a picture as soon as it has this much space. */
-const ROOM_ON_WALL = { width: 440, height: 380 };
+const PROJECTOR_SIZE = { width: 440, height: 380 };
 
-function FinalPicture({ scene, world, at }: Ending): ReactNode {
+function FinalPicture({ scene, world, at }: SceneEnding): ReactNode {
   const [ref, size] = useSize<HTMLDivElement>();
   const topic = topicOf(scene.picture);
-  const isOnWall = useRoute(({ present }) => present === true);
-  const scale = useFittingScale(ref, size, scene.id, isOnWall ? ROOM_ON_WALL : undefined);
+  const isPresenting = useRoute(({ present }) => present === true);
+  const scale = useFittingScale(ref, size, scene.id, isPresenting ? PROJECTOR_SIZE : undefined);
   return (
     <div className="design-picture" ref={ref}>
       {size !== null && (

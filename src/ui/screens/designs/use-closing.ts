@@ -2,13 +2,13 @@
 
 import { placeOf } from '../../../lessons/road.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
-import { later } from '../../components/later.ts';
+import { lazily } from '../../components/lazy-component.ts';
 import { useRoute } from '../../navigation/navigate.ts';
 import { sourceIn } from '../../navigation/route.ts';
 import { useIsPast } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 
-export const BothDesigns = later(() => import('./both-designs.tsx'), 'BothDesigns');
+export const BothDesigns = lazily(() => import('./both-designs.tsx'), 'BothDesigns');
 
 /** Returns the open closing scene once it has ended, unless the user has acted, highlighted something or gone back in time. */
 export function useEndedClosing(): Scene | null {

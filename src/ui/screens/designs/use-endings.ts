@@ -5,13 +5,13 @@ import { useEffect, useState } from 'react';
 import { must } from '../../../base/assert.ts';
 import { startReplays } from '../../../browser/page/replays.ts';
 import type { Read } from '../../../lab/recording/recording-format.ts';
-import { bookendId, placeOf, type Bookend } from '../../../lessons/road.ts';
-import type { Ending } from '../../../scenes/scene-ending.ts';
+import { chapterSceneId, placeOf, type OpeningOrClosing } from '../../../lessons/road.ts';
+import type { SceneEnding } from '../../../scenes/scene-ending.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 
 export type FindScene = (id: string) => Promise<Read<{ readonly scene: Scene }>>;
 
-type Endings = Readonly<Record<Bookend, Ending>>;
+type Endings = Readonly<Record<OpeningOrClosing, SceneEnding>>;
 
 const inLibrary: FindScene = async (id) =>
   (await import('../../state/library/known-scenes.ts')).sceneNamed(id);
@@ -20,7 +20,7 @@ const played = new WeakMap<Scene, Endings>();
 
 async function playBoth(closing: Scene, find: FindScene): Promise<void> {
   const chapter = must(placeOf(closing.id)?.chapter, 'the chapter of a closing');
-  const found = await find(bookendId(chapter, 'opening'));
+  const found = await find(chapterSceneId(chapter, 'opening'));
   if (!found.ok) throw new Error(found.reason);
   const { call, end } = await startReplays();
   try {

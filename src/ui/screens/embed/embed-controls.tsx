@@ -5,7 +5,7 @@ import { t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { Button } from '../../components/button.tsx';
 import { listenToSpace } from '../../navigation/keys.ts';
-import { useLive, useLooking, useSessionState } from '../../state/cluster/live.ts';
+import { useLive, usePastView, useSessionState } from '../../state/cluster/live.ts';
 
 interface Props {
   readonly max: number;
@@ -25,7 +25,7 @@ export function Controls(props: Props): ReactNode {
   const { max, step, marks = [], positionOf, wordsOf, onSeek, onPlay, onReplay } = props;
   const { lookBack } = useLive().source;
   const { playing } = useSessionState();
-  const isMoving = useLooking()?.replaying ?? playing;
+  const isMoving = usePastView()?.replaying ?? playing;
   /** While the reader holds the thumb, it stays where they put it, even in a step that takes no time. */
   const [held, setHeld] = useState<number | null>(null);
   useEffect(

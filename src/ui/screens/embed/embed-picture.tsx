@@ -7,7 +7,7 @@ import type { World } from '../../../projections/state/world.ts';
 import { isFigure, replacesCluster } from '../../../projections/pictures/views/names.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
-import { isQuestionShown } from '../../actions/lesson/sayings.ts';
+import { isQuestionShown } from '../../actions/lesson/slide-text.ts';
 import { useSize } from '../../components/use-size.ts';
 import { VerdictLine } from '../../drawing/verdict-line.tsx';
 import type { ViewProps } from '../../drawing/view-props.ts';
@@ -18,19 +18,19 @@ import { select, useViewer } from '../../state/selection/viewer-store.ts';
 import { usePinned, useManyRegions, useView } from '../../state/view/use-view.ts';
 import { useRegionShown } from '../../state/view/regions-shown.ts';
 import { ClusterPicture } from '../../views/cluster/cluster-picture.tsx';
-import { Totals } from '../../views/cluster/totals.tsx';
+import { Totals } from '../../views/cluster/account-totals.tsx';
 import { useLessonOptions } from '../../views/cluster/use-lesson-options.ts';
 import { useTopicOptions } from '../../views/cluster/use-topic-options.ts';
 import { SceneMarks } from '../../views/highlights/scene-marks.tsx';
 import { View } from '../../views/view-components.tsx';
 import { isFree, killOrRestart } from './embed-store.ts';
 import { useFittingScale } from '../../components/use-fitting-scale.ts';
-import { castOf } from '../../../projections/pictures/cluster/cast.ts';
+import { visibleNodesOf } from '../../../projections/pictures/cluster/visible-nodes.ts';
 
 const PHONE_WIDTH = 700;
 /** Below this scale a figure switches to its phone layout, which needs less height and so allows larger text. */
 const COMPACT_BELOW = 0.8;
-const FOOT = 56;
+const FOOTER_HEIGHT = 56;
 const UNTAGGED = { tags: {}, arrows: [] };
 
 export function EmbedPicture(): ReactNode {
@@ -43,8 +43,11 @@ export function EmbedPicture(): ReactNode {
   const view = own === 'calls' ? (hasMany ? 'weave' : 'ring') : own;
   const scale = useFittingScale(ref, size, `${view} ${step}`);
   const widest = isFigure(view) && scale < COMPACT_BELOW ? PHONE_WIDTH - 1 : Infinity;
-  const room = size && { width: Math.min(widest, size.width / scale), height: size.height / scale };
-  const phone = room !== null && room.width < PHONE_WIDTH;
+  const space = size && {
+    width: Math.min(widest, size.width / scale),
+    height: size.height / scale,
+  };
+  const phone = space !== null && space.width < PHONE_WIDTH;
   useEffect(() => returnToFigure(), []);
   useKillSelected();
   return (
@@ -52,13 +55,13 @@ export function EmbedPicture(): ReactNode {
       {view === 'schedule' ? (
         <div className="embed-hint" />
       ) : (
-        <Invitation hidesStores={replacesCluster(view)} />
+        <ClickHint hidesStores={replacesCluster(view)} />
       )}
       <div className="embed-picture stage" ref={ref} data-layout={phone ? 'phone' : 'desk'}>
         {!isPast && <SceneMarks isAlone />}
-        {room !== null && room.height > 0 && (
-          <div className="embed-scaled" style={{ ...room, scale: `${scale}` }}>
-            <View name={view} {...room} scale={1} phone={phone} Cluster={Cluster} />
+        {space !== null && space.height > 0 && (
+          <div className="embed-scaled" style={{ ...space, scale: `${scale}` }}>
+            <View name={view} {...space} scale={1} phone={phone} Cluster={Cluster} />
           </div>
         )}
       </div>
@@ -89,7 +92,7 @@ function useKillSelected(): void {
 const hasStoreDown = (world: World): boolean =>
   Object.values(world.nodes).some(({ kind, status }) => kind === 'store' && status === 'down');
 
-function Invitation({ hidesStores }: { readonly hidesStores: boolean }): ReactNode {
+function ClickHint({ hidesStores }: { readonly hidesStores: boolean }): ReactNode {
   const isSwitched = useScene(({ shows }) => shows !== null);
   const isAsking = useScene((state) => isQuestionShown(state) && !isFree(state));
   const hasAction = useScene((state) => actionAhead(state) !== null && !isFree(state));
@@ -127,15 +130,15 @@ function Cluster({ name, width, height }: ViewProps): ReactNode {
     if (!isTaken) void killOrRestart(live, node);
     return true;
   };
-  const cast = useModel(castOf);
+  const cast = useModel(visibleNodesOf);
   // Outside a lesson's steps, the text is generated from events. It may mention any node involved, so draw them all.
   const isNarrated = state.scene === null || isFree(state) || isPast;
-  const foot = isBank || verdict ? FOOT : 0;
+  const footer = isBank || verdict ? FOOTER_HEIGHT : 0;
   return (
     <>
       <ClusterPicture
         width={width}
-        height={height - foot}
+        height={height - footer}
         region={name === 'weave' ? null : region}
         detail={name === 'weave' ? 'usual' : 'plain'}
         keys={keys}
@@ -146,7 +149,7 @@ function Cluster({ name, width, height }: ViewProps): ReactNode {
         {...(isNarrated && { cast })}
         onNode={onNode}
       />
-      <div className="embed-foot" data-narrow style={{ height: foot }}>
+      <div className="embed-foot" data-narrow style={{ height: footer }}>
         {isBank && <Totals keys={accounts} />}
         {verdict && <VerdictLine verdict={verdict} />}
       </div>

@@ -12,14 +12,14 @@ import {
   type ReplayPlan,
 } from '../../actions/lesson/replay-plan.ts';
 import { backTo } from '../../actions/lesson/scene-player.ts';
-import { onward } from '../../actions/lesson/talk-steps.ts';
+import { forward } from '../../actions/lesson/presentation-steps.ts';
 import { Icon } from '../../components/icon.tsx';
 import { print } from '../../navigation/address.ts';
 import { pageSearch, useRoute } from '../../navigation/navigate.ts';
 import { useLive, useLiveModel, useSessionState, type Live } from '../../state/cluster/live.ts';
-import { hasActions } from '../../state/cluster/readings.ts';
-import { fractionAt, instantAt, type ReplayPart } from '../../state/cluster/replay-pace.ts';
-import { useSpeaker } from '../../state/view/narration.ts';
+import { hasActions } from '../../state/cluster/world-queries.ts';
+import { fractionAt, timeAtFraction, type ReplayPart } from '../../state/cluster/replay-pace.ts';
+import { useNarratorVersion } from '../../state/view/narration.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { Controls } from './embed-controls.tsx';
 import { isFree } from './embed-store.ts';
@@ -28,7 +28,7 @@ import { isFree } from './embed-store.ts';
 const REPLAY_MS = 6000;
 
 /** The segment from the start of the step, or of a run without actions, until now. */
-function stretchOf({ source }: Live): ReplayPart {
+function segmentOf({ source }: Live): ReplayPart {
   const began = (useScene.getState().steps.at(-2)?.at ?? 0) * 1000;
   const from = Math.max(began, source.lookBack.begins());
   return { from, to: source.liveAt(), wallMs: REPLAY_MS };
@@ -36,19 +36,19 @@ function stretchOf({ source }: Live): ReplayPart {
 
 function lookAt(live: Live, parts: readonly ReplayPart[], fraction: number): void {
   live.session.stop();
-  live.source.lookBack.to(instantAt(parts, fraction));
+  live.source.lookBack.to(timeAtFraction(parts, fraction));
 }
 
 /** The slider's latest position, in steps. It may change while the lesson is still seeking to an earlier one. */
-let wanted = 0;
+let seekTarget = 0;
 
 function seek(live: Live, position: number): void {
-  wanted = position;
+  seekTarget = position;
   const { steps, phase } = useScene.getState();
   const step = Math.max(1, Math.ceil(position));
   if (phase === 'standing' && step === steps.length)
-    lookAt(live, [stretchOf(live)], position - step + 1);
-  else backTo(step, () => useScene.getState().failure === null && seek(live, wanted));
+    lookAt(live, [segmentOf(live)], position - step + 1);
+  else backTo(step, () => useScene.getState().failure === null && seek(live, seekTarget));
 }
 
 function playOrPause(live: Live): void {
@@ -57,12 +57,12 @@ function playOrPause(live: Live): void {
   const from = source.lookBack.targetAt;
   if (source.looking?.replaying) return source.lookBack.toggleReplay();
   if (from !== null) {
-    const stretch = stretchOf(live);
-    return source.lookBack.replay({ from, to: stretch.to, parts: [stretch] });
+    const segment = segmentOf(live);
+    return source.lookBack.replay({ from, to: segment.to, parts: [segment] });
   }
   if (session.state().playing) return session.stop();
   if (isFree(state) || state.phase === 'running') return session.play();
-  return state.steps.length === state.scene?.script.length ? backTo(1) : onward(live);
+  return state.steps.length === state.scene?.script.length ? backTo(1) : forward(live);
 }
 
 const timeWords = (at: Micros | null): string =>
@@ -90,10 +90,10 @@ function StepPlayer(): ReactNode {
     <Controls
       max={steps}
       step={free ? 0.005 : 0.05}
-      positionOf={(past) => at - 1 + fractionAt([stretchOf(live)], past ?? Infinity)}
+      positionOf={(past) => at - 1 + fractionAt([segmentOf(live)], past ?? Infinity)}
       wordsOf={(past) => (free ? timeWords(past) : t('Step {at} of {steps}', { at, steps }))}
       onSeek={(position) =>
-        free ? lookAt(live, [stretchOf(live)], position) : seek(live, position)
+        free ? lookAt(live, [segmentOf(live)], position) : seek(live, position)
       }
       onPlay={() => playOrPause(live)}
     />
@@ -104,7 +104,7 @@ function StepPlayer(): ReactNode {
 function usePlan(): ReplayPlan | null {
   const live = useLive();
   const { playing } = useSessionState();
-  const speaker = useSpeaker();
+  const speaker = useNarratorVersion();
   const version = useSyncExternalStore(live.source.subscribe, () =>
     playing ? null : live.source.liveVersion,
   );

@@ -12,7 +12,7 @@ import { stopOrStart } from '../../actions/stop-start.ts';
 import { pageSearch, routeNow } from '../../navigation/navigate.ts';
 import { startFrames } from '../../state/cluster/frame-loop.ts';
 import type { Live } from '../../state/cluster/live.ts';
-import { keepClock } from '../../state/view/page-memory.ts';
+import { persistClock } from '../../state/view/page-memory.ts';
 import { WorldSource } from '../../state/cluster/world-source.ts';
 import { stepsAt } from '../../state/lesson/scene-places.ts';
 import { setScene, type SceneState } from '../../state/lesson/scene-store.ts';
@@ -46,7 +46,7 @@ export const isFree = ({ scene, touched, ownAt }: SceneState): boolean =>
 let opening: { readonly step: number | undefined } | null = null;
 
 /** Undefined means the position that the URL names. */
-export const stepWanted = (): number | undefined => (opening ?? shownThread())?.step;
+export const targetStep = (): number | undefined => (opening ?? shownThread())?.step;
 
 let endCluster = (): void => undefined;
 
@@ -57,7 +57,7 @@ async function openCluster(link: string): Promise<void> {
   query.set('storage', 'memory');
   query.delete('playground');
   const { session, showLab, end } = await openSession(`?${query}`, link, { filled: true });
-  keepClock(session);
+  persistClock(session);
   const source = new WorldSource(session);
   const stopFrames = startFrames(session, source);
   endCluster();
@@ -90,9 +90,9 @@ async function openRoute(step: number | undefined): Promise<void> {
   const start = route.place ?? {};
   // The URL may also name a question or a note for its own step.
   const isStart = step === undefined || step === stepsAt(found.scene, start);
-  const asked = opening;
+  const request = opening;
   await playScene(found.scene, isStart ? start : { step });
-  if (opening === asked) opening = null;
+  if (opening === request) opening = null;
 }
 
 /** Opens the embed's original URL, so it also serves as Start over. */
@@ -108,7 +108,7 @@ export function openEmbedAt(step: number | undefined): void {
 export async function killOrRestart(live: Live, node: NodeId): Promise<void> {
   const command = stopOrStart(live.source.world, regionNow(live), node);
   if (command === null || live.source.world.nodes[node]?.kind !== 'store') return;
-  const given = await live.session.give(command);
-  useEmbed.setState({ refusal: given.ok ? null : given.reason });
-  if (given.ok) live.session.play();
+  const result = await live.session.give(command);
+  useEmbed.setState({ refusal: result.ok ? null : result.reason });
+  if (result.ok) live.session.play();
 }

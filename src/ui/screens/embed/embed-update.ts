@@ -3,12 +3,12 @@
 
 import { create } from 'zustand';
 import { isInDeck, stayInDeck } from '../../actions/lesson/deck.ts';
-import { leaveNote, noteLeft, reloadPage } from '../../navigation/navigate.ts';
+import { saveHistoryNote, historyNote, reloadPage } from '../../navigation/navigate.ts';
 import { useUpdates, watchForUpdates } from '../../platform/updates.ts';
-import { openEmbedAt, stepWanted } from './embed-store.ts';
+import { openEmbedAt, targetStep } from './embed-store.ts';
 
 /** One build writes this and a later one reads it, so its fields must keep their meaning. */
-interface Note {
+interface ReloadState {
   /** The builds that have already reloaded. A cache may serve one of them again, which must not cause a reload loop. */
   readonly builds?: readonly string[];
   readonly step?: number | undefined;
@@ -20,23 +20,23 @@ export const useNeedsReload = create<boolean>()(() => false);
 
 let builds: readonly string[] = [];
 
-const notePlace = (): boolean =>
-  leaveNote({
+const savePosition = (): boolean =>
+  saveHistoryNote({
     builds: [...builds, __BUILD_ID__],
-    step: stepWanted(),
+    step: targetStep(),
     hasDeck: isInDeck(),
-  } satisfies Note);
+  } satisfies ReloadState);
 
 export function reloadEmbed(): void {
-  notePlace();
+  savePosition();
   reloadPage();
 }
 
 /** Opens the embed where it was before its reload, or else at its URL. */
 export function resumeEmbed(): void {
-  const note: Note = noteLeft();
+  const note: ReloadState = historyNote();
   builds = note.builds ?? [];
-  leaveNote({ builds });
+  saveHistoryNote({ builds });
   if (note.hasDeck) stayInDeck();
   openEmbedAt(note.step);
 }
@@ -45,7 +45,7 @@ export function reloadOnUpdate(): void {
   watchForUpdates();
   useUpdates.subscribe(({ updated }, before) => {
     if (updated === before.updated) return;
-    if (updated && !builds.includes(__BUILD_ID__) && notePlace()) reloadPage();
+    if (updated && !builds.includes(__BUILD_ID__) && savePosition()) reloadPage();
     else useNeedsReload.setState(updated);
   });
 }

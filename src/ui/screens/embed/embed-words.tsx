@@ -2,9 +2,9 @@
 
 import { useLayoutEffect, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { sayerOf } from '../../../scenes/scene-words.ts';
-import { isQuestionShown, markedOf, sayingOf } from '../../actions/lesson/sayings.ts';
-import { answer } from '../../actions/lesson/scene-player.ts';
+import { sceneTextRenderer } from '../../../scenes/scene-words.ts';
+import { isQuestionShown, markedOf, slideTextOf } from '../../actions/lesson/slide-text.ts';
+import { submitAnswer } from '../../actions/lesson/scene-player.ts';
 import { Button } from '../../components/button.tsx';
 import { useSize } from '../../components/use-size.ts';
 import { useIsPast, useReplayedStory, useSessionState } from '../../state/cluster/live.ts';
@@ -13,20 +13,20 @@ import { tryWords } from '../../state/lesson/try-words.ts';
 import { useNarrator } from '../../state/view/use-narration.ts';
 import { Chip } from '../../views/highlights/chip.tsx';
 import { isFree, useEmbed } from './embed-store.ts';
-import { useDoing } from '../../state/lesson/step-doing.ts';
+import { useStepCaption } from '../../state/lesson/step-caption.ts';
 
 export function EmbedWords(): ReactNode {
   const state = useScene();
   const isPast = useIsPast();
-  const doing = useDoing();
+  const doing = useStepCaption();
   const { refusal } = useEmbed();
   const { scene, steps, moves, asking, note } = state;
   if (scene === null || isFree(state) || isPast) return <Narrated />;
-  const say = sayerOf(scene, steps.at(-1)?.bound);
-  const { head, lines, stretches } = sayingOf(state, null, { head: null, lines: [] });
+  const say = sceneTextRenderer(scene, steps.at(-1)?.bound);
+  const { head, lines, stretches } = slideTextOf(state, null, { head: null, lines: [] });
   if (isQuestionShown(state))
     return (
-      <Words>
+      <FittedText>
         <h1>{head}</h1>
         <div className="embed-options">
           {scene.script[steps.length]?.ask?.options.map(({ id, text }) => (
@@ -34,30 +34,30 @@ export function EmbedWords(): ReactNode {
               key={id}
               look={id === markedOf(state, null) ? 'small primary' : 'small'}
               aria-disabled={!asking || state.predicted}
-              onClick={() => answer(id)}
+              onClick={() => submitAnswer(id)}
             >
               {say(text)}
             </Button>
           ))}
         </div>
-      </Words>
+      </FittedText>
     );
   const asked = scene.script[steps.length - 1]?.ask;
   const instead = doing ?? tryWords(state);
   // Hidden text keeps its space, so that the picture and its handles stay under the pointer.
   return (
-    <Words>
+    <FittedText>
       <div className="embed-step" data-moved={moves.length > 0 || doing !== null || undefined}>
         {asked && <p>{say(asked.question)}</p>}
         {head !== null && <h1>{head}</h1>}
         <p className="embed-reason">
-          {stretches?.map((stretch, i) => <Chip key={i} stretch={stretch} />) ?? lines}
+          {stretches?.map((segment, i) => <Chip key={i} stretch={segment} />) ?? lines}
         </p>
         {note !== null && steps.length <= note.until && <p>{note.text}</p>}
         {refusal !== null && <p>{refusal}</p>}
       </div>
       {instead !== null && <p className="embed-try">{instead}</p>}
-    </Words>
+    </FittedText>
   );
 }
 
@@ -67,16 +67,16 @@ function Narrated(): ReactNode {
   const differs = useSessionState().notices.some(({ kind }) => kind === 'link-differs');
   const story = useReplayedStory();
   return (
-    <Words isSteady>
+    <FittedText isSteady>
       <h1>{what}</h1>
       {refusal === null ? <p className="embed-reason">{then}</p> : <p>{refusal}</p>}
       {story === 'shortened' && <p>{t('This run is long, so only its last part is replayed.')}</p>}
       {differs && <p>{t('This link may show a different history here.')}</p>}
-    </Words>
+    </FittedText>
   );
 }
 
-interface WordsProps {
+interface FittedTextProps {
   readonly children: ReactNode;
   /** Set if there is no picture. */
   readonly isAlone?: true;
@@ -87,7 +87,7 @@ interface WordsProps {
 const SHRINKING = [1, 0.93, 0.86, 0.8, 0.72, 0.64];
 
 /** Renders text in the largest font size that fits. */
-export function Words({ children, isAlone, isSteady }: WordsProps): ReactNode {
+export function FittedText({ children, isAlone, isSteady }: FittedTextProps): ReactNode {
   const [ref] = useSize<HTMLDivElement>();
   useLayoutEffect(() => {
     const box = ref.current;

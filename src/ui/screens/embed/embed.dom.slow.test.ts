@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage } from '../../../testing/dom/open-page.ts';
 import { played } from '../../../testing/fixtures/odds-runs.ts';
-import { ownLessonLink } from '../../../testing/fixtures/own-lesson.ts';
+import { customLessonLink } from '../../../testing/fixtures/custom-lesson.ts';
 import { lastCommands } from '../../../testing/dom/learner-page.ts';
 
 /** Stands in for the script in index.html, which marks an embed, and for the page around the frame. */
@@ -45,7 +45,7 @@ const placeOf = (page: DomPage): string | null =>
   page.find('Playhead').getAttribute('aria-valuetext');
 
 test('an embedded lesson follows its player and the page keys, and stores nothing', async () => {
-  const { page } = await openEmbed(ownLessonLink());
+  const { page } = await openEmbed(customLessonLink());
   await page.click('Play');
   expect(page.texts('h1')).toEqual(['S3 is down.']);
 
@@ -66,7 +66,7 @@ test('an embedded lesson follows its player and the page keys, and stores nothin
 });
 
 test('a click kills or restarts a store, and time then runs only in sight', async () => {
-  const { page, setInSight } = await openEmbed(`&step=3${ownLessonLink()}`);
+  const { page, setInSight } = await openEmbed(`&step=3${customLessonLink()}`);
   for (const store of [/^S3, /, /^S2, /]) await page.click(store, { role: 'button' });
   expect(await lastCommands(page, 2)).toEqual(['restart s3', 'kill s2']);
 
@@ -85,7 +85,7 @@ test('a click kills or restarts a store, and time then runs only in sight', asyn
 
 test('a slide deck steps through a lesson, and gets its word back at either end', async () => {
   const script = ['a', 'b', 'c', 'd'].map((id) => ({ id, say: 'Look.' }));
-  const { page, heard, tell } = await openEmbed(`&step=2${ownLessonLink({ script })}`);
+  const { page, heard, tell } = await openEmbed(`&step=2${customLessonLink({ script })}`);
   expect(heard).toEqual(['ready']);
   expect(await tell('last', {})).toBeUndefined();
 

@@ -3,10 +3,10 @@
 import { useEffect, useLayoutEffect, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { joinDeck } from '../../actions/lesson/deck.ts';
-import { useLearnTime } from '../../actions/lesson/learn-time.ts';
+import { useLessonSpeed } from '../../actions/lesson/lesson-speed.ts';
 import { paceByNarrator } from '../../actions/lesson/narrator-pace.ts';
 import { playScene } from '../../actions/lesson/scene-player.ts';
-import { back, onward } from '../../actions/lesson/talk-steps.ts';
+import { back, forward } from '../../actions/lesson/presentation-steps.ts';
 import { Button } from '../../components/button.tsx';
 import { Loading, tryAgain } from '../../components/loading.tsx';
 import { Ticked } from '../../components/ticked.tsx';
@@ -21,7 +21,7 @@ import { EmbedPicture } from './embed-picture.tsx';
 import { OpenInLoom, Player } from './embed-player.tsx';
 import { isFree, openEmbed, useEmbed } from './embed-store.ts';
 import { reloadEmbed, useNeedsReload } from './embed-update.ts';
-import { EmbedWords, Words } from './embed-words.tsx';
+import { EmbedWords, FittedText } from './embed-words.tsx';
 
 export function Embed(): ReactNode {
   const phase = useScene((state) => state.scene && (state.hastens ? 'ending' : state.phase));
@@ -69,18 +69,18 @@ function Opened(): ReactNode {
 }
 
 const Starting = (): ReactNode => (
-  <Words isAlone>
+  <FittedText isAlone>
     <p>{t('The cluster is starting.')}</p>
-  </Words>
+  </FittedText>
 );
 
 function Problem({ children }: { readonly children: ReactNode }): ReactNode {
   useLayoutEffect(() => joinDeck(null), []);
   return (
-    <Words isAlone>
+    <FittedText isAlone>
       <h1>{t('Loom cannot show this figure.')}</h1>
       <p>{typeof children === 'string' ? <Ticked>{children}</Ticked> : children}</p>
-    </Words>
+    </FittedText>
   );
 }
 
@@ -90,7 +90,7 @@ function Phases(): ReactNode {
   const { phase, notices, playing } = useSessionState();
   const steps = useScene((state) => (state.scene && !state.failure ? state.steps.length : null));
   const refused = notices.find((notice) => notice.kind === 'link-refused');
-  useEffect(() => restOutOfSight(live), [live]);
+  useEffect(() => pauseOutOfSight(live), [live]);
   // The session opens a new cluster in place of a bad link. It is never shown, so stop it.
   useEffect(() => {
     if (refused && playing) session.stop();
@@ -104,29 +104,29 @@ function Phases(): ReactNode {
 }
 
 /** Pauses time or a replay while the reader has scrolled past the embed, or its slide is hidden. Returns its cleanup. */
-function restOutOfSight({ session, source }: Live): () => void {
+function pauseOutOfSight({ session, source }: Live): () => void {
   let isInSight = true;
-  let resting: 'time' | 'replay' | null = null;
-  const look = (): void => {
+  let paused: 'time' | 'replay' | null = null;
+  const sync = (): void => {
     if (isInSight) {
-      const rested = resting;
-      resting = null;
-      if (rested === 'time') session.play();
-      else if (rested === 'replay') source.lookBack.toggleReplay();
+      const wasPaused = paused;
+      paused = null;
+      if (wasPaused === 'time') session.play();
+      else if (wasPaused === 'replay') source.lookBack.toggleReplay();
     } else if (session.state().playing) {
-      resting = 'time';
+      paused = 'time';
       session.stop();
     } else if (source.looking?.replaying) {
-      resting = 'replay';
+      paused = 'replay';
       source.lookBack.toggleReplay();
     }
   };
   const observer = new IntersectionObserver((entries) => {
     isInSight = entries.at(-1)?.isIntersecting === true;
-    look();
+    sync();
   });
   observer.observe(document.documentElement);
-  const unsubscribe = session.subscribe(look);
+  const unsubscribe = session.subscribe(sync);
   return () => {
     observer.disconnect();
     unsubscribe();
@@ -138,9 +138,9 @@ function Figure(): ReactNode {
   const closing = useEndedClosing();
   const free = useScene(isFree);
   const { playing } = useSessionState();
-  useLearnTime(playing && !free);
+  useLessonSpeed(playing && !free);
   useEffect(() => (free ? paceByNarrator(live, { followsAll: true }) : undefined), [free, live]);
-  useEffect(() => listenToPageKeys((way) => (way === 'next' ? onward(live) : back(live))), [live]);
+  useEffect(() => listenToPageKeys((way) => (way === 'next' ? forward(live) : back(live))), [live]);
   useLayoutEffect(() => joinDeck(live), [live]);
   return (
     <>

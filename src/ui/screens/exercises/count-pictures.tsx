@@ -4,7 +4,7 @@
 import { t } from '../../../language/translate.ts';
 import { LogCell, LogStrip } from '../../drawing/log-strip.tsx';
 import { StoreCard } from '../../drawing/store-card.tsx';
-import { Card, Controls, numberOf, type PictureProps } from './fact-controls.tsx';
+import { Card, Controls, numberOf, type FactPictureProps } from './fact-controls.tsx';
 
 interface PickProps {
   readonly word: string;
@@ -45,14 +45,14 @@ function Pick({ word, isStore, values, isChosen, name, onPick }: PickProps) {
 }
 
 /** The selectable values: those of the small cases, shifted up to include any that came from a reproduction. */
-function valuesFor({ exercise, facts }: PictureProps, names: readonly string[], most: number) {
+function valuesFor({ exercise, facts }: FactPictureProps, names: readonly string[], most: number) {
   const small = exercise.facts.find(({ name }) => name === names[0])?.values ?? [];
   const shown = names.map((name) => facts[name]).filter((value) => typeof value === 'number');
   const others = small.filter((value) => typeof value === 'number');
   return [...new Set([...shown, ...others])].slice(0, most).toSorted((a, b) => a - b);
 }
 
-export function Ballot(props: PictureProps) {
+export function Ballot(props: FactPictureProps) {
   const { facts, set, children } = props;
   const ids = valuesFor(props, ['candidate', 'votedFor'], 5);
   const row = (name: string, values: readonly (number | null)[]) => (
@@ -80,7 +80,7 @@ export function Ballot(props: PictureProps) {
   );
 }
 
-export function TwoTerms(props: PictureProps) {
+export function TwoTerms(props: FactPictureProps) {
   const { facts, set, children } = props;
   const terms = valuesFor(props, ['senderTerm', 'myTerm'], 9);
   const row = (name: string) => (
@@ -123,7 +123,10 @@ const QUORUMS = {
   },
 } as const;
 
-export function Quorum({ picture, ...props }: PictureProps & { picture: keyof typeof QUORUMS }) {
+export function Quorum({
+  picture,
+  ...props
+}: FactPictureProps & { picture: keyof typeof QUORUMS }) {
   const { facts, set, children } = props;
   const { count, term, note, cell } = QUORUMS[picture];
   const have = numberOf(facts, count);

@@ -11,7 +11,7 @@ import { useDrag } from '../../components/use-drag.ts';
 import { StoreCard } from '../../drawing/store-card.tsx';
 import { Tag } from './rule-parts.tsx';
 
-export interface PictureProps {
+export interface FactPictureProps {
   readonly exercise: Exercise;
   readonly facts: Facts;
   /** Changes these facts, and adjusts others as needed to keep the case possible. */
@@ -36,7 +36,7 @@ export const Card = ({ name, note, look = 'follower', children }: CardProps) => 
   </div>
 );
 
-interface StepsProps {
+interface StepperProps {
   readonly what: string;
   readonly less: (() => void) | null;
   readonly more: (() => void) | null;
@@ -44,7 +44,7 @@ interface StepsProps {
 }
 
 /** At the end of its range a button stays focusable, so that keyboard focus is not lost. */
-export function Steps({ what, less, more, children }: StepsProps) {
+export function Stepper({ what, less, more, children }: StepperProps) {
   const button = (label: string, sign: string, act: (() => void) | null) => (
     <button type="button" aria-label={label} aria-disabled={act === null} onClick={() => act?.()}>
       {sign}
@@ -66,7 +66,7 @@ export function FactControl({
   fact,
   facts,
   set,
-}: { fact: Fact } & Pick<PictureProps, 'facts' | 'set'>) {
+}: { fact: Fact } & Pick<FactPictureProps, 'facts' | 'set'>) {
   const { name, type } = fact;
   const value = facts[name] ?? null;
   const tag = <Tag name={name} value={value} />;
@@ -88,14 +88,14 @@ export function FactControl({
     return next === undefined ? null : () => set({ [name]: next });
   };
   return (
-    <Steps what={name} less={step(-1)} more={step(1)}>
+    <Stepper what={name} less={step(-1)} more={step(1)}>
       {tag}
-    </Steps>
+    </Stepper>
   );
 }
 
 /** Renders the controls for the named facts. */
-export const Controls = ({ names, of }: { names: readonly string[]; of: PictureProps }) => (
+export const Controls = ({ names, of }: { names: readonly string[]; of: FactPictureProps }) => (
   <div className="rule-controls">
     {of.exercise.facts
       .filter(({ name }) => names.includes(name))
@@ -126,8 +126,8 @@ const KEYS: Readonly<Record<string, number>> = {
 };
 
 export function Handle({ label, values, at, trails = false, onMove, children }: HandleProps) {
-  const move = (wanted: number): void => {
-    const column = Math.min(values.length - 1, Math.max(0, wanted));
+  const move = (target: number): void => {
+    const column = Math.min(values.length - 1, Math.max(0, target));
     if (column !== at) onMove(column);
   };
   const drag = useDrag<HTMLElement>({

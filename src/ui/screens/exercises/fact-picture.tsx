@@ -1,21 +1,21 @@
 // Renders an interactive picture of an exercise's inputs (facts), with the answer that the student's rule gives for them.
 
-import { ruleSays, type Facts } from '../../../base/flat-rule.ts';
+import { evaluateRule, type Facts } from '../../../base/flat-rule.ts';
 import { distanceBetween, canOccur, smallCases } from '../../../exercises/cases.ts';
-import type { Exercise, Picture } from '../../../exercises/exercise.ts';
+import type { Exercise, ExercisePicture } from '../../../exercises/exercise.ts';
 import { t } from '../../../language/translate.ts';
 import { sentence } from '../../components/sentence.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { Ballot, Quorum, TwoTerms } from './count-pictures.tsx';
-import { Card, FactControl, type PictureProps } from './fact-controls.tsx';
+import { Card, FactControl, type FactPictureProps } from './fact-controls.tsx';
 import { TwoLogs } from './log-picture.tsx';
-import { Exchange, RuleSays, YesOrNo } from './rule-parts.tsx';
+import { Exchange, RuleEvaluation, YesOrNo } from './rule-parts.tsx';
 import { onTheLine, Timestamps } from './time-picture.tsx';
-import type { Attempt } from './use-attempt.ts';
+import type { ExerciseAttempt } from './use-attempt.ts';
 
 type Kind = 'logs' | 'voters' | 'times' | 'ballot' | 'terms' | 'facts';
 
-const KINDS: Readonly<Record<Picture, Kind>> = {
+const KINDS: Readonly<Record<ExercisePicture, Kind>> = {
   'two-logs': 'logs',
   append: 'logs',
   tail: 'logs',
@@ -39,24 +39,24 @@ const captions = (): Readonly<Record<Kind, readonly [head: string, how: string]>
 });
 
 /** Applies the changes to the facts. If the result is impossible, the other facts are adjusted as little as possible. */
-function settled(exercise: Exercise, facts: Facts, changed: Facts): Facts {
-  const wanted = { ...facts, ...changed };
-  if (canOccur(exercise, wanted)) return wanted;
-  const distance = (other: Facts): number => distanceBetween(exercise, other, wanted);
+function reconcile(exercise: Exercise, facts: Facts, changed: Facts): Facts {
+  const merged = { ...facts, ...changed };
+  if (canOccur(exercise, merged)) return merged;
+  const distance = (other: Facts): number => distanceBetween(exercise, other, merged);
   const fitting = smallCases(exercise).filter((other) =>
     Object.keys(changed).every((name) => other[name] === changed[name]),
   );
   return fitting.toSorted((a, b) => distance(a) - distance(b))[0] ?? facts;
 }
 
-export function FactPicture({ attempt }: { attempt: Attempt }) {
+export function FactPicture({ attempt }: { attempt: ExerciseAttempt }) {
   const { exercise, compiled, work } = attempt;
   const { picture } = exercise;
   const { phone } = useScreenKind();
   const facts = KINDS[picture] === 'times' ? onTheLine(attempt.facts) : attempt.facts;
-  const says = compiled.ok ? ruleSays(compiled.rule, facts) : null;
+  const says = compiled.ok ? evaluateRule(compiled.rule, facts) : null;
   const [head, how] = captions()[KINDS[picture]];
-  const set = (changed: Facts): void => attempt.change(settled(exercise, facts, changed));
+  const set = (changed: Facts): void => attempt.change(reconcile(exercise, facts, changed));
   return (
     <section className="rule-picture" aria-label={t('The facts')}>
       <p className="rule-caption">
@@ -69,7 +69,7 @@ export function FactPicture({ attempt }: { attempt: Attempt }) {
         <Exchange picture={picture} says={says}>
           <div role="status">
             {compiled.ok && says !== null ? (
-              <RuleSays
+              <RuleEvaluation
                 rule={compiled.rule}
                 facts={facts}
                 verdict={sentence('Your rule says {answer}.', { answer: <YesOrNo says={says} /> })}
@@ -88,7 +88,7 @@ export function FactPicture({ attempt }: { attempt: Attempt }) {
   );
 }
 
-function Drawing(props: PictureProps) {
+function Drawing(props: FactPictureProps) {
   const { picture } = props.exercise;
   switch (picture) {
     case 'two-logs':
@@ -111,7 +111,7 @@ function Drawing(props: PictureProps) {
   }
 }
 
-const PlainFacts = ({ exercise, facts, set, children }: PictureProps) => (
+const PlainFacts = ({ exercise, facts, set, children }: FactPictureProps) => (
   <>
     <Card name={t('Facts')} note={t('of one decision')}>
       {exercise.facts.map((fact) => (

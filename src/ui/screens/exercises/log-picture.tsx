@@ -6,12 +6,12 @@ import { t } from '../../../language/translate.ts';
 import { termHue } from '../../../projections/pictures/figures/logs/logs-labels.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { LogCell } from '../../drawing/log-strip.tsx';
-import { Card, Handle, Steps, type PictureProps } from './fact-controls.tsx';
+import { Card, Handle, Stepper, type FactPictureProps } from './fact-controls.tsx';
 import { Tag } from './rule-parts.tsx';
 import { ENDS, factsOf, LENGTH, logsOf, withNextTerm } from './two-logs.ts';
-import type { LogPicture, Logs, Side } from './two-logs.ts';
+import type { LogPicture, Logs, LogSide } from './two-logs.ts';
 
-type Names = Readonly<Record<Side, readonly [name: string, note: string, under: string | null]>>;
+type Names = Readonly<Record<LogSide, readonly [name: string, note: string, under: string | null]>>;
 
 /** Each card's name and note, and the fact that is shown under an entry. */
 const names = (): Readonly<Record<LogPicture, Names>> => ({
@@ -31,7 +31,12 @@ const names = (): Readonly<Record<LogPicture, Names>> => ({
 
 const ON_A_PHONE = 4;
 
-export function TwoLogs({ picture, facts, set, children }: PictureProps & { picture: LogPicture }) {
+export function TwoLogs({
+  picture,
+  facts,
+  set,
+  children,
+}: FactPictureProps & { picture: LogPicture }) {
   const [logs, setLogs] = useState(() => logsOf(picture, facts));
   const change = (next: Logs): void => {
     setLogs(next);
@@ -47,15 +52,15 @@ export function TwoLogs({ picture, facts, set, children }: PictureProps & { pict
   );
 }
 
-interface LogCardProps extends Pick<PictureProps, 'facts'> {
+interface LogCardProps extends Pick<FactPictureProps, 'facts'> {
   readonly picture: LogPicture;
-  readonly side: Side;
+  readonly side: LogSide;
   readonly logs: Logs;
   readonly change: (logs: Logs) => void;
 }
 
 /** The column of the entry that the card's second fact is about. */
-function markedColumn(picture: LogPicture, side: Side, { theirs, mine }: Logs): number {
+function markedColumn(picture: LogPicture, side: LogSide, { theirs, mine }: Logs): number {
   if (side === 'theirs' || picture === 'append') return theirs.last;
   if (picture === 'two-logs') return mine.last;
   const shared = Math.min(theirs.last, mine.last);
@@ -119,13 +124,13 @@ function LogCard({ picture, side, logs, facts, change }: LogCardProps) {
       </div>
       {phone && (
         <div className="rule-controls">
-          <Steps
+          <Stepper
             what={end}
             less={last > 0 ? () => moveEnd(last - 1) : null}
             more={last < LENGTH - 1 ? () => moveEnd(last + 1) : null}
           >
             {tags[0]}
-          </Steps>
+          </Stepper>
           {tags[1]}
         </div>
       )}

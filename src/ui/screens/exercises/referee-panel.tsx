@@ -4,15 +4,15 @@
 import { useMemo, useState } from 'react';
 import { caseTable, cellOf, hasKinds, smallCases } from '../../../exercises/cases.ts';
 import { scenariosOf, STORMS } from '../../../exercises/scenarios.ts';
-import { tally, type Outcome, type RefereeProgress } from '../../../exercises/verdict.ts';
+import { tally, type RuleTestOutcome, type RefereeProgress } from '../../../exercises/verdict.ts';
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
-import type { Attempt, Test } from './use-attempt.ts';
+import type { ExerciseAttempt, RuleTest } from './use-attempt.ts';
 
-const outcomeWords = (): Readonly<Record<Outcome, string>> => ({
+const outcomeWords = (): Readonly<Record<RuleTestOutcome, string>> => ({
   waiting: t('not run yet'),
   passed: t('passed'),
   failed: t('failed'),
@@ -27,7 +27,7 @@ const stageWords = (): Readonly<Record<RefereeProgress['stage'], string>> => ({
   done: t('Drawing the reproduction…'),
 });
 
-function statusOf(test: Test): string {
+function statusOf(test: RuleTest): string {
   switch (test.type) {
     case 'none':
       return t('Not tested yet');
@@ -44,12 +44,12 @@ function statusOf(test: Test): string {
   }
 }
 
-function progressOf(test: Test): RefereeProgress | null {
+function progressOf(test: RuleTest): RefereeProgress | null {
   if (test.type === 'done') return test.verdict.progress;
   return test.type === 'running' ? test.progress : null;
 }
 
-export function RefereePanel({ attempt }: { attempt: Attempt }) {
+export function RefereePanel({ attempt }: { attempt: ExerciseAttempt }) {
   const { exercise, test } = attempt;
   const { lowPanel, phone } = useScreenKind();
   const [chosen, setChosen] = useState<boolean | null>(null);
@@ -143,7 +143,7 @@ export function RefereePanel({ attempt }: { attempt: Attempt }) {
   );
 }
 
-function Cases({ attempt }: { attempt: Attempt }) {
+function Cases({ attempt }: { attempt: ExerciseAttempt }) {
   const { exercise, compiled, facts } = attempt;
   // Without a valid rule, the cells can still load their cases.
   const cells = useMemo(

@@ -4,11 +4,11 @@ import { Fragment, useEffect, useRef, useState, type ReactNode } from 'react';
 import type { Facts } from '../../../base/flat-rule.ts';
 import type { Exercise } from '../../../exercises/exercise.ts';
 import type { StepPicture } from '../../../exercises/reproduction-pictures.ts';
-import type { Row } from '../../../exercises/reproduction-rows.ts';
+import type { ReproRow } from '../../../exercises/reproduction-rows.ts';
 import {
   tally,
-  type Decision,
-  type Outcome,
+  type WrongDecision,
+  type RuleTestOutcome,
   type RefereeProgress,
 } from '../../../exercises/verdict.ts';
 import { t } from '../../../language/translate.ts';
@@ -23,11 +23,11 @@ import { Ticked } from '../../components/ticked.tsx';
 import { KeyTile } from '../../drawing/key-tile.tsx';
 import { StoreCard } from '../../drawing/store-card.tsx';
 import { useLive } from '../../state/cluster/live.ts';
-import { askAbout } from './in-a-cluster.ts';
-import { Exchange, RuleCount, RuleSays, Tag, Think, YesOrNo } from './rule-parts.tsx';
-import { lookOf, ReproductionCell } from './reproduction-cell.tsx';
+import { explainReproduction } from './open-in-cluster.ts';
+import { Exchange, RuleCount, RuleEvaluation, Tag, Think, YesOrNo } from './rule-parts.tsx';
+import { cardStyleOf, ReproductionCell } from './reproduction-cell.tsx';
 import { ReproductionStrip } from './reproduction-strip.tsx';
-import type { Attempt, Refutation } from './use-attempt.ts';
+import type { ExerciseAttempt, Refutation } from './use-attempt.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 import { listenToSpace } from '../../navigation/keys.ts';
 
@@ -54,7 +54,7 @@ export function Refuted({
   rule,
   verdict,
   pictures: steps,
-}: Refutation & { attempt: Attempt }) {
+}: Refutation & { attempt: ExerciseAttempt }) {
   const { exercise } = attempt;
   const { story: reproduction } = verdict;
   const live = useLive();
@@ -75,7 +75,7 @@ export function Refuted({
   const between = (
     <Exchange picture={exercise.picture} says={decision?.said ?? null}>
       {shown.map(({ node, facts, said }) => (
-        <RuleSays
+        <RuleEvaluation
           key={node}
           rule={rule}
           facts={facts}
@@ -113,7 +113,7 @@ export function Refuted({
               {playing ? t('Pause') : t('Play the reproduction')}
             </BigButton>
             {reproduction !== null && (
-              <Button look="link" onClick={() => void askAbout(live, reproduction)}>
+              <Button look="link" onClick={() => void explainReproduction(live, reproduction)}>
                 {t('Open it in a cluster, and ask why')}
               </Button>
             )}
@@ -143,8 +143,9 @@ export function Refuted({
   );
 }
 
-function summary(outcomes: readonly Outcome[], of: 'scenarios' | 'storms' = 'scenarios') {
-  const count = (wanted: Outcome): number => outcomes.filter((each) => each === wanted).length;
+function summary(outcomes: readonly RuleTestOutcome[], of: 'scenarios' | 'storms' = 'scenarios') {
+  const count = (wanted: RuleTestOutcome): number =>
+    outcomes.filter((each) => each === wanted).length;
   if (count('failed') > 0) return <em>{tally(outcomes)}</em>;
   if (count('passed') === 0) return t('skipped');
   return of === 'storms'
@@ -175,7 +176,7 @@ interface RowsProps {
   readonly exercise: Exercise;
   readonly step: StepPicture;
   /** The decision that the student's rule made in this step, if the step shows one. */
-  readonly decision: Decision | undefined;
+  readonly decision: WrongDecision | undefined;
   readonly children: ReactNode;
 }
 
@@ -186,7 +187,7 @@ interface RowsProps {
 function Rows({ exercise, step: { rows, text, judged }, decision, children }: RowsProps) {
   const asker = rows.find(({ id }) => id === decision?.from && id !== decision.node);
   const hasDecider = rows.some(({ id }) => id === decision?.node);
-  const factsOf = (row: Row): string[] => {
+  const factsOf = (row: ReproRow): string[] => {
     const names = exercise.facts.map(({ name }) => name);
     const isTheirs = (name: string): boolean => asker !== undefined && THEIRS.includes(name);
     if (row === asker) return names.filter(isTheirs);
@@ -245,7 +246,7 @@ const INDEX_OF_TERM: Readonly<Record<string, string>> = {
 };
 
 interface ReproductionRowProps {
-  readonly row: Row;
+  readonly row: ReproRow;
   readonly facts: Facts;
   /** The names of the `facts` to show in this row. */
   readonly names: readonly string[];
@@ -285,7 +286,7 @@ function ReproductionRow({ row, facts, names, judged, small, shows }: Reproducti
       {row.state === null && !row.isClient ? (
         <KeyTile name={row.name} />
       ) : (
-        <StoreCard look={lookOf(row)} name={row.name} words={row.role} />
+        <StoreCard look={cardStyleOf(row)} name={row.name} words={row.role} />
       )}
       <div className="rule-holds">
         <div className="rule-cells">

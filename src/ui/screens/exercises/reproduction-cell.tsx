@@ -1,12 +1,12 @@
 // Renders one cell in a row of a reproduction: a log entry, a key's version or lock, or a client's step.
 
 import type { CSSProperties, ReactNode } from 'react';
-import type { Cell, Row } from '../../../exercises/reproduction-rows.ts';
+import type { ReproCell, ReproRow } from '../../../exercises/reproduction-rows.ts';
 import { KeyTile } from '../../drawing/key-tile.tsx';
 import { LogCell } from '../../drawing/log-strip.tsx';
 import type { ReplicaStatus } from '../../../projections/topics/raft/replica-status.ts';
 
-export const lookOf = ({ state }: Row): ReplicaStatus =>
+export const cardStyleOf = ({ state }: ReproRow): ReplicaStatus =>
   state === null || state === 'paused' ? 'follower' : state;
 
 export const TONES = {
@@ -18,8 +18,8 @@ export const TONES = {
 };
 
 interface Props {
-  readonly row: Row;
-  readonly cell: Cell;
+  readonly row: ReproRow;
+  readonly cell: ReproCell;
   /** In a thumbnail, the cell shows only its short text. */
   readonly isSmall?: boolean;
   readonly isMarked?: boolean;

@@ -1,12 +1,12 @@
 // Renders the steps of the run that refutes a student's rule, side by side as thumbnails. A phone shows one at a time.
 
 import type { StepPicture } from '../../../exercises/reproduction-pictures.ts';
-import type { Cell } from '../../../exercises/reproduction-rows.ts';
+import type { ReproCell } from '../../../exercises/reproduction-rows.ts';
 import { clock, nodeName } from '../../../projections/state/format.ts';
 import { Button } from '../../components/button.tsx';
 import { typeScale, useScreenKind, useSize } from '../../components/use-size.ts';
 import { StoreCard } from '../../drawing/store-card.tsx';
-import { lookOf, ReproductionCell, TONES } from './reproduction-cell.tsx';
+import { cardStyleOf, ReproductionCell, TONES } from './reproduction-cell.tsx';
 import { cardsInSight, cardWidth } from './strip-layout.ts';
 import { t } from '../../../language/translate.ts';
 
@@ -19,7 +19,7 @@ interface Props {
 /** The list's total horizontal padding. */
 const PADDING = 8;
 
-const legend = (): readonly (readonly [Cell['look'], string])[] => [
+const legend = (): readonly (readonly [ReproCell['look'], string])[] => [
   ['open', t('not committed')],
   ['confirmed', t('confirmed write')],
   ['lock', t('lock')],
@@ -34,8 +34,8 @@ export function ReproductionStrip({ steps, at, show }: Props) {
   const { phone } = useScreenKind();
   const [list, size] = useSize<HTMLOListElement>();
   const widths = steps.map((step) => cardWidth(captionOf(step).length));
-  const room = phone ? 0 : (size?.width ?? 0) / typeScale() - PADDING;
-  const [from, to] = cardsInSight(widths, room, at);
+  const space = phone ? 0 : (size?.width ?? 0) / typeScale() - PADDING;
+  const [from, to] = cardsInSight(widths, space, at);
   const rows = steps.flatMap((step) => step.rows);
   const cells = rows.flatMap((row) => row.cells);
   const first = cells.findLast(({ look, index }) => look === 'first' && index !== null);
@@ -106,7 +106,7 @@ export function ReproductionStrip({ steps, at, show }: Props) {
                   <b>{step.decision.said ? t('Your rule says yes') : t('Your rule says no')}</b>
                 )}
               </span>
-              <Small step={step} />
+              <Thumbnail step={step} />
               <span>{captionOf(step)}</span>
             </button>
           </li>
@@ -117,7 +117,7 @@ export function ReproductionStrip({ steps, at, show }: Props) {
   );
 }
 
-const Small = ({ step }: { step: StepPicture }) => (
+const Thumbnail = ({ step }: { step: StepPicture }) => (
   <span className="rule-small" aria-hidden="true">
     {step.rows
       .filter(({ isClient }) => !isClient)
@@ -126,7 +126,7 @@ const Small = ({ step }: { step: StepPicture }) => (
           {row.state === null ? (
             <b>{row.name}</b>
           ) : (
-            <StoreCard look={lookOf(row)}>{row.name}</StoreCard>
+            <StoreCard look={cardStyleOf(row)}>{row.name}</StoreCard>
           )}
           {row.cells.map((cell) => (
             <ReproductionCell

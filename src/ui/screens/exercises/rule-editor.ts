@@ -11,13 +11,13 @@ import { editorBasics } from '../../components/code-editor.ts';
 export const PROMPT_ID = 'rule-prompt';
 export const MISTAKE_ID = 'rule-mistake';
 
-export interface EditorWishes {
+export interface RuleEditorOptions {
   changed(text: string): void;
   test(): void;
 }
 
 const FACT = Decoration.mark({ class: 'rule-fact' });
-const WRONG = Decoration.mark({ class: 'rule-wrong' });
+const ERROR = Decoration.mark({ class: 'rule-wrong' });
 
 const marks = (exercise: Exercise) =>
   EditorView.decorations.compute(['doc'], ({ doc }) => {
@@ -29,7 +29,7 @@ const marks = (exercise: Exercise) =>
     if (!checked.ok && text.trim() !== '') {
       // An error at the end of the text has no characters of its own to underline.
       const to = Math.min(text.length, Math.max(checked.problem.to, checked.problem.from + 1));
-      found.push(WRONG.range(Math.min(checked.problem.from, to - 1), to));
+      found.push(ERROR.range(Math.min(checked.problem.from, to - 1), to));
     }
     return Decoration.set(found, true);
   });
@@ -40,8 +40,8 @@ const completions = (exercise: Exercise) => (context: CompletionContext) => {
     ...exercise.facts.map(({ name, about }) => ({ label: name, detail: about, boost: 1 })),
     ...['true', 'false', 'null'].map((label) => ({ label })),
   ];
-  const isWhole = options.some(({ label }) => label === word?.text);
-  if ((word === null || isWhole) && !context.explicit) return null;
+  const isComplete = options.some(({ label }) => label === word?.text);
+  if ((word === null || isComplete) && !context.explicit) return null;
   return { from: word?.from ?? context.pos, options };
 };
 
@@ -49,15 +49,15 @@ export function newRuleEditor(
   parent: HTMLElement,
   exercise: Exercise,
   text: string,
-  wishes: EditorWishes,
+  config: RuleEditorOptions,
 ): EditorView {
   const extensions = [
     // Without an open completion list, Tab moves focus out of the editor as usual.
     keymap.of([{ key: 'Tab', run: acceptCompletion }]),
     editorBasics(
       completions(exercise),
-      (typed) => wishes.changed(typed),
-      () => wishes.test(),
+      (typed) => config.changed(typed),
+      () => config.test(),
     ),
     marks(exercise),
     placeholder(t('Type a rule, or click a fact')),

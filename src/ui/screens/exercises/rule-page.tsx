@@ -7,13 +7,17 @@ import { t } from '../../../language/translate.ts';
 import { placeOf } from '../../../lessons/road.ts';
 import { BigButton } from '../../components/big-button.tsx';
 import { openList, replaceRoute, routeNow, useRoute } from '../../navigation/navigate.ts';
-import { exerciseAddress, exerciseAt, type Found } from '../../state/library/own-exercises.ts';
+import {
+  exerciseAddress,
+  exerciseAt,
+  type ExerciseLookup,
+} from '../../state/library/custom-exercises.ts';
 import { workOn } from '../../state/library/rule-work.ts';
 import { copy } from '../../platform/copy.ts';
-import { listOf } from '../../actions/lesson/item-list.ts';
+import { listOf } from '../../actions/lesson/exit-links.ts';
 import { LearnBar } from '../bars/learn-bar.tsx';
 import { Refuted } from './refuted.tsx';
-import { useAttempt } from './use-attempt.ts';
+import { useExerciseAttempt } from './use-attempt.ts';
 import { Writing } from './writing.tsx';
 import { backFromExercise } from '../../actions/lesson/open-exercise.ts';
 import { TopButton } from '../../components/top-button.tsx';
@@ -28,17 +32,17 @@ interface Props {
 /** Reads its props only once, because it then removes the answer and link from the URL so a reload does not offer them again. */
 export function RulePage(props: Props) {
   const [{ name, answer: offered = null, link = '' }] = useState(props);
-  const [found, setFound] = useState<Found | null>(null);
+  const [found, setFound] = useState<ExerciseLookup | null>(null);
   useEffect(() => {
-    let isWanted = true;
+    let isMounted = true;
     void exerciseAt(name, link).then((read) => {
-      if (!isWanted) return;
+      if (!isMounted) return;
       setFound(read);
       const route = routeNow();
       if (read.ok && route.screen === 'rule')
         replaceRoute({ ...route, name: read.exercise.name, answer: undefined, link: undefined });
     });
-    return () => void (isWanted = false);
+    return () => void (isMounted = false);
   }, [name, link]);
   if (found === null) return null;
   if (found.ok)
@@ -58,7 +62,7 @@ export function RulePage(props: Props) {
 }
 
 function Open({ exercise, offered }: { exercise: Exercise; offered: string | null }) {
-  const attempt = useAttempt(exercise, offered);
+  const attempt = useExerciseAttempt(exercise, offered);
   const share = (): void =>
     void copy({
       text: exerciseAddress(exercise, workOn(exercise.name).text.trim().slice(0, 1000)),

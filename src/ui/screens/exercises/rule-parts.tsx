@@ -4,9 +4,14 @@
 import { Fragment, type ReactNode } from 'react';
 import type { Expression } from '../../../base/expression.ts';
 import { isTrue } from '../../../base/expression-interpreter.ts';
-import { valueOf, type Facts, type FactValue, type FlatRule } from '../../../base/flat-rule.ts';
+import {
+  evaluatePart,
+  type Facts,
+  type FactValue,
+  type FlatRule,
+} from '../../../base/flat-rule.ts';
 import { builtInExercises } from '../../../exercises/catalog.ts';
-import type { Exercise, Picture } from '../../../exercises/exercise.ts';
+import type { Exercise, ExercisePicture } from '../../../exercises/exercise.ts';
 import { t } from '../../../language/translate.ts';
 import { useOpenTask } from '../../state/lesson/task-store.ts';
 import { useRuleWork, workOn } from '../../state/library/rule-work.ts';
@@ -52,7 +57,7 @@ export const Tag = ({ name, value }: { name: string; value: FactValue | undefine
 );
 
 /** Each picture's question, and its two possible answers. */
-const exchanges = (): Readonly<Record<Picture, readonly [string, string, string]>> => ({
+const exchanges = (): Readonly<Record<ExercisePicture, readonly [string, string, string]>> => ({
   'two-logs': [t('Vote for me?'), t('Yes'), t('No')],
   ballot: [t('Vote for me?'), t('Yes'), t('No')],
   terms: [t('Follow me?'), t('Accept'), t('Refuse')],
@@ -67,7 +72,7 @@ const exchanges = (): Readonly<Record<Picture, readonly [string, string, string]
 });
 
 interface ExchangeProps {
-  readonly picture: Picture;
+  readonly picture: ExercisePicture;
   /** Null while there is no valid rule. */
   readonly says: boolean | null;
   readonly children: ReactNode;
@@ -87,18 +92,18 @@ export function Exchange({ picture, says, children }: ExchangeProps) {
   );
 }
 
-type Word = { readonly fact: string } | { readonly sign: string };
+type Token = { readonly fact: string } | { readonly sign: string };
 
 const isJoin = (node: Expression): node is Expression & { type: 'binary' } =>
   node.type === 'binary' && (node.operator === '&&' || node.operator === '||');
 
-const TIGHTNESS = ['??', '||', '&&', '== !=', '< <= > >=', '+ -', '* / %'].map((signs) =>
+const PRECEDENCE = ['??', '||', '&&', '== !=', '< <= > >=', '+ -', '* / %'].map((signs) =>
   signs.split(' '),
 );
 
 /** The tokens of a subexpression, parenthesized if its precedence is lower than `around`. */
-function wordsOf(node: Expression, around = -1): Word[] {
-  const wrapped = (level: number, words: Word[]): Word[] =>
+function tokensOf(node: Expression, around = -1): Token[] {
+  const wrapped = (level: number, words: Token[]): Token[] =>
     level < around ? [{ sign: '(' }, ...words, { sign: ')' }] : words;
   switch (node.type) {
     case 'name':
@@ -106,20 +111,20 @@ function wordsOf(node: Expression, around = -1): Word[] {
     case 'literal':
       return [{ sign: JSON.stringify(node.value) }];
     case 'unary':
-      return [{ sign: node.operator }, ...wordsOf(node.operand, TIGHTNESS.length)];
+      return [{ sign: node.operator }, ...tokensOf(node.operand, PRECEDENCE.length)];
     case 'binary': {
-      const level = TIGHTNESS.findIndex((signs) => signs.includes(node.operator));
-      const left = wordsOf(node.left, level);
-      const right = wordsOf(node.right, level + 1);
+      const level = PRECEDENCE.findIndex((signs) => signs.includes(node.operator));
+      const left = tokensOf(node.left, level);
+      const right = tokensOf(node.right, level + 1);
       return wrapped(level, [...left, { sign: node.operator }, ...right]);
     }
     case 'choice':
       return wrapped(-1, [
-        ...wordsOf(node.condition, 0),
+        ...tokensOf(node.condition, 0),
         { sign: '?' },
-        ...wordsOf(node.then),
+        ...tokensOf(node.then),
         { sign: ':' },
-        ...wordsOf(node.otherwise),
+        ...tokensOf(node.otherwise),
       ]);
     default:
       return [];
@@ -153,19 +158,19 @@ export const YesOrNo = ({ says }: { says: boolean }): ReactNode => (
   <em>{says ? t('yes') : t('no')}</em>
 );
 
-interface SaysProps {
+interface EvaluationProps {
   readonly rule: FlatRule;
   readonly facts: Facts;
   /** The sentence that says how the rule answered. */
   readonly verdict: ReactNode;
 }
 
-export function RuleSays({ rule, facts, verdict }: SaysProps) {
-  const valueText = (word: Word): string =>
+export function RuleEvaluation({ rule, facts, verdict }: EvaluationProps) {
+  const valueText = (word: Token): string =>
     'sign' in word ? word.sign : String(facts[word.fact] ?? null);
   const lines = linesOf(rule.expression);
-  const words = wordsOf(rule.expression);
-  const named = (word: Word, i: number) => (
+  const words = tokensOf(rule.expression);
+  const named = (word: Token, i: number) => (
     <Fragment key={i}>
       {'fact' in word ? <b className="rule-fact">{word.fact}</b> : word.sign}
       {'sign' in word && word.sign === '!' ? '' : ' '}
@@ -190,7 +195,7 @@ export function RuleSays({ rule, facts, verdict }: SaysProps) {
           tabIndex={0}
         >
           {lines.map(({ join, part, opens, closes }, i) => {
-            const holds = isTrue(valueOf(part, facts));
+            const holds = isTrue(evaluatePart(part, facts));
             return (
               <div key={i} data-holds={holds}>
                 <code>
@@ -198,11 +203,11 @@ export function RuleSays({ rule, facts, verdict }: SaysProps) {
                 </code>
                 <code>
                   {opens && `${opens} `}
-                  {wordsOf(part).map(named)}
+                  {tokensOf(part).map(named)}
                   {closes}
                 </code>
                 <code>
-                  {wordsOf(part)
+                  {tokensOf(part)
                     .map(valueText)
                     .join(' ')
                     .replaceAll(/([!(]) | (\))/g, '$1$2')}

@@ -11,11 +11,11 @@ export const cardWidth = (letters: number): number =>
 /** The first and last index of the visible cards. They include `at`, and begin as early in the run as that allows. */
 export function cardsInSight(
   widths: readonly number[],
-  room: number,
+  space: number,
   at: number,
 ): readonly [first: number, last: number] {
   const fits = (first: number, last: number): boolean =>
-    widths.slice(first, last + 1).reduce((sum, width) => sum + GAP + width, -GAP) <= room;
+    widths.slice(first, last + 1).reduce((sum, width) => sum + GAP + width, -GAP) <= space;
   let first = 0;
   while (first < at && !fits(first, at)) first += 1;
   let last = at;

@@ -3,13 +3,13 @@
 
 import type { Facts } from '../../../base/flat-rule.ts';
 import { canOccur } from '../../../exercises/cases.ts';
-import type { Picture } from '../../../exercises/exercise.ts';
+import type { ExercisePicture } from '../../../exercises/exercise.ts';
 import { t } from '../../../language/translate.ts';
-import { Card, Controls, Handle, numberOf, type PictureProps } from './fact-controls.tsx';
+import { Card, Controls, Handle, numberOf, type FactPictureProps } from './fact-controls.tsx';
 
-export type TimePicture = Extract<Picture, 'transactions' | 'lock' | 'own-lock'>;
+export type TimePicture = Extract<ExercisePicture, 'transactions' | 'lock' | 'own-lock'>;
 
-interface Party {
+interface Participant {
   readonly name: string;
   readonly note: string;
   /** Maps each timestamp's fact to its marker's label. */
@@ -17,10 +17,14 @@ interface Party {
   readonly more?: readonly string[];
 }
 
-function parties(): Readonly<Record<TimePicture, readonly [Party, Party]>> {
+function participants(): Readonly<Record<TimePicture, readonly [Participant, Participant]>> {
   const start = t('start (context: timestamp)');
   const lock = { name: t('The lock'), note: t('on this key'), marks: { lockStart: start } };
-  const you = (note: string, marks: Party['marks']): Party => ({ name: t('You'), note, marks });
+  const you = (note: string, marks: Participant['marks']): Participant => ({
+    name: t('You'),
+    note,
+    marks,
+  });
   return {
     transactions: [
       {
@@ -53,23 +57,23 @@ export function onTheLine(facts: Facts): Facts {
   );
 }
 
-export function Timestamps({ picture, ...given }: PictureProps & { picture: TimePicture }) {
-  const { exercise, facts, children } = given;
+export function Timestamps({ picture, ...props }: FactPictureProps & { picture: TimePicture }) {
+  const { exercise, facts, children } = props;
   // PD never issues a timestamp twice, so a marker skips over one that is taken.
   const set = (changed: Facts): void => {
     const [name = '', to = null] = Object.entries(changed)[0] ?? [];
-    if (typeof to !== 'number') return given.set(changed);
+    if (typeof to !== 'number') return props.set(changed);
     const free = [to, to + Math.sign(to - numberOf(facts, name))].find(
       (time) => TIMES.includes(time) && canOccur(exercise, { ...facts, [name]: time }),
     );
-    return free === undefined ? undefined : given.set({ [name]: free });
+    return free === undefined ? undefined : props.set({ [name]: free });
   };
-  const [theirs, mine] = parties()[picture].map((party) => (
-    <Card key={party.name} name={party.name} note={party.note}>
-      <Line party={party} facts={facts} set={set} />
+  const [theirs, mine] = participants()[picture].map((participant) => (
+    <Card key={participant.name} name={participant.name} note={participant.note}>
+      <Line party={participant} facts={facts} set={set} />
       <Controls
-        names={[...Object.keys(party.marks), ...(party.more ?? [])]}
-        of={{ ...given, set }}
+        names={[...Object.keys(participant.marks), ...(participant.more ?? [])]}
+        of={{ ...props, set }}
       />
     </Card>
   ));
@@ -82,8 +86,12 @@ export function Timestamps({ picture, ...given }: PictureProps & { picture: Time
   );
 }
 
-function Line({ party, facts, set }: { party: Party } & Pick<PictureProps, 'facts' | 'set'>) {
-  const marks = Object.entries(party.marks).filter(([name]) => facts[name] !== null);
+function Line({
+  party: participant,
+  facts,
+  set,
+}: { party: Participant } & Pick<FactPictureProps, 'facts' | 'set'>) {
+  const marks = Object.entries(participant.marks).filter(([name]) => facts[name] !== null);
   const [from, to] = marks.map(([name]) => numberOf(facts, name));
   return (
     <div className="rule-time">

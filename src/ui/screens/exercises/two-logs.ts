@@ -1,7 +1,7 @@
 // Converts between a log exercise's inputs (facts) and the two small logs that illustrate them.
 
 import type { Facts } from '../../../base/flat-rule.ts';
-import type { Picture } from '../../../exercises/exercise.ts';
+import type { ExercisePicture } from '../../../exercises/exercise.ts';
 
 export const LENGTH = 7;
 
@@ -21,11 +21,11 @@ export interface Logs {
   readonly mine: Log;
 }
 
-export type LogPicture = Extract<Picture, 'two-logs' | 'append' | 'tail'>;
-export type Side = 'theirs' | 'mine';
+export type LogPicture = Extract<ExercisePicture, 'two-logs' | 'append' | 'tail'>;
+export type LogSide = 'theirs' | 'mine';
 
 /** The facts that name the last index of each log. */
-export const ENDS: Readonly<Record<LogPicture, Readonly<Record<Side, string>>>> = {
+export const ENDS: Readonly<Record<LogPicture, Readonly<Record<LogSide, string>>>> = {
   'two-logs': { theirs: 'index', mine: 'myIndex' },
   append: { theirs: 'prevIndex', mine: 'myLastIndex' },
   tail: { theirs: 'lastSent', mine: 'myLastIndex' },
@@ -91,7 +91,7 @@ export function factsOf(picture: LogPicture, { indexes, theirs, mine }: Logs): F
 }
 
 /** Cycles an entry to the next term, wrapping around. Its neighbors are adjusted so that terms never decrease. */
-export function withNextTerm(logs: Logs, side: Side, column: number): Logs {
+export function withNextTerm(logs: Logs, side: LogSide, column: number): Logs {
   const { terms, last } = logs[side];
   const now = terms[column] ?? logs.lowestTerm;
   const next = now >= logs.highestTerm ? logs.lowestTerm : now + 1;

@@ -2,18 +2,18 @@
 // The test runs in a separate thread.
 
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { Compiled, Facts, FlatRule } from '../../../base/flat-rule.ts';
-import { testRule, type Tested } from '../../../browser/page/replays.ts';
+import type { CompileResult, Facts, FlatRule } from '../../../base/flat-rule.ts';
+import { testRule, type RuleTestResult } from '../../../browser/page/replays.ts';
 import { checkAnswer, type Exercise } from '../../../exercises/exercise.ts';
 import type { StepPicture } from '../../../exercises/reproduction-pictures.ts';
 import type { RefereeProgress, RuleVerdict } from '../../../exercises/verdict.ts';
 import { noteWork, useRuleWork, workOn, type RuleWork } from '../../state/library/rule-work.ts';
 
-export type Test =
+export type RuleTest =
   | { readonly type: 'none' | 'canceled' }
   | { readonly type: 'running'; readonly progress: RefereeProgress | null }
   | { readonly type: 'crashed'; readonly reason: string }
-  | ({ readonly type: 'done' } & Tested);
+  | ({ readonly type: 'done' } & RuleTestResult);
 
 export interface Refutation {
   readonly rule: FlatRule;
@@ -21,10 +21,10 @@ export interface Refutation {
   readonly pictures: readonly StepPicture[];
 }
 
-export interface Attempt {
+export interface ExerciseAttempt {
   readonly exercise: Exercise;
   readonly work: RuleWork;
-  readonly compiled: Compiled;
+  readonly compiled: CompileResult;
   /**
    * An answer from the link that opened the exercise, which the student may accept or dismiss. It is set only if using
    * it would overwrite a different answer that the student has written.
@@ -34,7 +34,7 @@ export interface Attempt {
   /** Counts the calls to `load`. It is the picture's React key, so loading a new case resets the picture. */
   readonly loads: number;
   /** The state of the test for the text that is now in the editor. */
-  readonly test: Test;
+  readonly test: RuleTest;
   /**
    * The counterexample on the screen, which is a run in which the student's rule fails. Null if none is being shown.
    */
@@ -51,35 +51,35 @@ export interface Attempt {
   fix(): void;
 }
 
-function useOffer(name: string, given: string | null) {
-  const [isAsked] = useState(() => !['', given?.trim()].includes(workOn(name).text.trim()));
-  const [offered, setOffered] = useState(isAsked ? given : null);
+function useOffer(name: string, linked: string | null) {
+  const [needsConfirm] = useState(() => !['', linked?.trim()].includes(workOn(name).text.trim()));
+  const [offered, setOffered] = useState(needsConfirm ? linked : null);
   useEffect(() => {
-    if (given !== null && !isAsked) noteWork(name, { text: given });
-  }, [name, given, isAsked]);
+    if (linked !== null && !needsConfirm) noteWork(name, { text: linked });
+  }, [name, linked, needsConfirm]);
   return { offered, dismissOffer: () => setOffered(null) };
 }
 
-interface Visit {
-  readonly picture: Pick<Attempt, 'facts' | 'loads'>;
-  readonly last: { readonly text: string; readonly test: Test } | null;
+interface SavedState {
+  readonly picture: Pick<ExerciseAttempt, 'facts' | 'loads'>;
+  readonly last: { readonly text: string; readonly test: RuleTest } | null;
   readonly screen: 'write' | 'reproduction' | 'fix';
 }
 
 /** Remembers each exercise's state, so that a student who leaves to look at a cluster returns to the same verdict. */
-const visits = new WeakMap<Exercise, Visit>();
+const savedStates = new WeakMap<Exercise, SavedState>();
 
-export function useAttempt(exercise: Exercise, given: string | null): Attempt {
+export function useExerciseAttempt(exercise: Exercise, linked: string | null): ExerciseAttempt {
   const { name } = exercise;
   const work = useRuleWork((works) => workOn(name, works));
   const { text } = work;
   const compiled = useMemo(() => checkAnswer(exercise, text), [exercise, text]);
-  const before = given === null ? visits.get(exercise) : undefined;
+  const before = linked === null ? savedStates.get(exercise) : undefined;
   const [picture, setPicture] = useState(before?.picture ?? { facts: exercise.example, loads: 0 });
   const [last, setLast] = useState(before?.last ?? null);
   const [screen, setScreen] = useState(before?.screen ?? 'write');
   useEffect(() => {
-    visits.set(exercise, { picture, screen, last: last?.test.type === 'done' ? last : null });
+    savedStates.set(exercise, { picture, screen, last: last?.test.type === 'done' ? last : null });
   }, [exercise, picture, screen, last]);
   const running = useRef<AbortController | null>(null);
   // Cancel a running test when the student edits the answer, because its result would no longer apply.
@@ -97,7 +97,7 @@ export function useAttempt(exercise: Exercise, given: string | null): Attempt {
   async function start(): Promise<void> {
     running.current?.abort();
     const { signal } = (running.current = new AbortController());
-    const show = (test: Test): void => setLast({ text, test });
+    const show = (test: RuleTest): void => setLast({ text, test });
     signal.addEventListener('abort', () =>
       setLast((now) => (now?.test.type === 'running' ? { text, test: { type: 'canceled' } } : now)),
     );
@@ -127,7 +127,7 @@ export function useAttempt(exercise: Exercise, given: string | null): Attempt {
     }
   }
 
-  const test: Test = last?.text === text ? last.test : { type: 'none' };
+  const test: RuleTest = last?.text === text ? last.test : { type: 'none' };
   const isShown = screen === 'reproduction' && test.type === 'done' && compiled.ok;
   return {
     exercise,
@@ -136,7 +136,7 @@ export function useAttempt(exercise: Exercise, given: string | null): Attempt {
     test,
     load,
     ...picture,
-    ...useOffer(name, given),
+    ...useOffer(name, linked),
     refuted:
       isShown && test.pictures !== null
         ? { rule: compiled.rule, verdict: test.verdict, pictures: test.pictures }

@@ -16,19 +16,19 @@ import { placeOf } from '../../../lessons/road.ts';
 import { sentence } from '../../components/sentence.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { Ticked } from '../../components/ticked.tsx';
-import { listOf, useWayAfterTask, type Way } from '../../actions/lesson/item-list.ts';
+import { listOf, useLinkAfterTask, type NavLink } from '../../actions/lesson/exit-links.ts';
 import { navigate, routeNow } from '../../navigation/navigate.ts';
 import { noteWork, useRuleWork, workOn } from '../../state/library/rule-work.ts';
 import { useLive } from '../../state/cluster/live.ts';
-import { Terms } from '../../panels/glossary/terms.tsx';
+import { Terms } from '../../panels/glossary/term-popover.tsx';
 import { FactPicture } from './fact-picture.tsx';
-import { runLive } from './in-a-cluster.ts';
+import { runLive } from './open-in-cluster.ts';
 import { RefereePanel } from './referee-panel.tsx';
 import { insertWord, MISTAKE_ID, newRuleEditor, PROMPT_ID, replaceText } from './rule-editor.ts';
 import { RuleCount, Think } from './rule-parts.tsx';
-import type { Attempt } from './use-attempt.ts';
+import type { ExerciseAttempt } from './use-attempt.ts';
 
-export function Writing({ attempt }: { attempt: Attempt }) {
+export function Writing({ attempt }: { attempt: ExerciseAttempt }) {
   const { exercise, test } = attempt;
   const view = useRef<EditorView | null>(null);
   const verdict = test.type === 'done' && test.pictures === null ? test.verdict : null;
@@ -80,7 +80,7 @@ function Judged({ verdict: { headline, text, think, kind } }: { verdict: RuleVer
   );
 }
 
-function Offer({ attempt }: { attempt: Attempt }) {
+function Offer({ attempt }: { attempt: ExerciseAttempt }) {
   const { offered } = attempt;
   if (offered === null) return null;
   const take = (): void => {
@@ -109,7 +109,7 @@ type View = RefObject<EditorView | null>;
 /** Errors are delayed this long, or a screen reader would announce every half-typed name as a mistake. */
 const TYPING_PAUSE_MS = 600;
 
-function Editor({ attempt, viewRef }: { attempt: Attempt; viewRef: View }) {
+function Editor({ attempt, viewRef }: { attempt: ExerciseAttempt; viewRef: View }) {
   const { exercise, work, compiled } = attempt;
   const place = useRef<HTMLDivElement>(null);
   const newest = useRef(attempt);
@@ -198,7 +198,7 @@ interface MainAction {
 }
 
 /** The primary button is one element in every state, so that it keeps the focus. */
-function mainAction(attempt: Attempt, afterTask: Way | null): MainAction {
+function mainAction(attempt: ExerciseAttempt, afterTask: NavLink | null): MainAction {
   const { exercise, test } = attempt;
   if (test.type === 'running') return { label: t('Stop the test'), act: () => attempt.cancel() };
   if (test.type !== 'done' || test.verdict.kind !== 'right')
@@ -217,10 +217,10 @@ function mainAction(attempt: Attempt, afterTask: Way | null): MainAction {
       };
 }
 
-function Actions({ attempt }: { attempt: Attempt }) {
+function Actions({ attempt }: { attempt: ExerciseAttempt }) {
   const { exercise, work, compiled, test } = attempt;
   const live = useLive();
-  const { label, icon, act } = mainAction(attempt, useWayAfterTask());
+  const { label, icon, act } = mainAction(attempt, useLinkAfterTask());
   const hints = exercise.hints.slice(0, work.hints);
   const link = (text: string, onClick: () => void) => (
     <Button look="link" onClick={onClick}>

@@ -2,7 +2,7 @@
 
 import { useMemo, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { plottedOf } from '../../../experiments/chart/plotted.ts';
+import { plotDataOf } from '../../../experiments/chart/plot-data.ts';
 import type { Experiment } from '../../../experiments/experiment.ts';
 import { findingsOf } from '../../../experiments/findings.ts';
 import { t } from '../../../language/translate.ts';
@@ -11,19 +11,25 @@ import { BigButton } from '../../components/big-button.tsx';
 import { Button } from '../../components/button.tsx';
 import { openList, useNavigation } from '../../navigation/navigate.ts';
 import { isBuiltIn, shareExperiment } from '../../actions/lesson/experiment-address.ts';
-import { listOf } from '../../actions/lesson/item-list.ts';
+import { listOf } from '../../actions/lesson/exit-links.ts';
 import { FailedRuns } from './failed-runs.tsx';
 import { ChartFrame, FootNote, Paragraphs, RunProgress } from './frame/chart-frame.tsx';
 import { GuessActions, GuessArea, GuessWords, SameInEveryRun } from './guess-stage.tsx';
 import { ResultActions } from './result-actions.tsx';
 import { RunsArea } from './runs-area.tsx';
 import { useSetup } from './setup/use-setup.tsx';
-import { plannedRuns, trialOf, type ExperimentTask, type Trial, type TrialState } from './trial.ts';
+import {
+  plannedRuns,
+  trialOf,
+  type ExperimentHomework,
+  type TrialStore,
+  type TrialState,
+} from './trial.ts';
 import { useRuns } from './use-runs.ts';
 
 interface Props {
   readonly experiment: Experiment;
-  readonly task?: ExperimentTask | undefined;
+  readonly task?: ExperimentHomework | undefined;
   /** Whether the user came to create an experiment, in which case the setup is initially open. */
   readonly isNew?: boolean;
 }
@@ -35,7 +41,7 @@ export function ExperimentScreen({ experiment: opened, task, isNew = false }: Pr
   const state = useStore(trial);
   const { experiment, stage, runs, measure, series, guess, ends } = state;
   const plotted = useMemo(
-    () => plottedOf(experiment, runs, { measure, series, guess, ends }),
+    () => plotDataOf(experiment, runs, { measure, series, guess, ends }),
     [experiment, runs, measure, series, guess, ends],
   );
   const findings = useMemo(
@@ -138,7 +144,7 @@ function Kicker({ stage }: Pick<TrialState, 'stage'>): ReactNode {
   );
 }
 
-function Progress({ trial }: { readonly trial: Trial }): ReactNode {
+function Progress({ trial }: { readonly trial: TrialStore }): ReactNode {
   const state = useStore(trial);
   const { stage, runs, problem } = state;
   const done = runs.length;

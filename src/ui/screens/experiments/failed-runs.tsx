@@ -1,8 +1,8 @@
 // Lists the first few failed runs of an experiment. The others can be reached from the chart or the table.
 
 import type { ReactNode } from 'react';
-import type { Plotted } from '../../../experiments/chart/plotted.ts';
-import type { Run } from '../../../experiments/experiment.ts';
+import type { PlotData } from '../../../experiments/chart/plot-data.ts';
+import type { ExperimentRun } from '../../../experiments/experiment.ts';
 import { failureWords } from '../../../experiments/value-words.ts';
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
@@ -14,8 +14,8 @@ export function FailedRuns({
   plotted,
   runs,
 }: {
-  readonly plotted: Plotted;
-  readonly runs: readonly Run[];
+  readonly plotted: PlotData;
+  readonly runs: readonly ExperimentRun[];
 }): ReactNode {
   const failed = runs
     .filter((run) => !run.ok)

@@ -4,29 +4,29 @@
 import { least, scaleLinear } from 'd3';
 import { useEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { axesOf, axisMarks, type Axes } from '../../../experiments/chart/axes.ts';
-import type { Column } from '../../../experiments/chart/columns.ts';
+import type { ChartColumn } from '../../../experiments/chart/columns.ts';
 import { guessMarks } from '../../../experiments/chart/curves.ts';
 import {
   lineMark,
   pillMarks,
-  type Mark,
-  type Size,
-  type Spot,
+  type ChartMark,
+  type ChartSize,
+  type ChartPoint,
 } from '../../../experiments/chart/marks.ts';
-import type { Plotted } from '../../../experiments/chart/plotted.ts';
-import type { Guess } from '../../../experiments/experiment.ts';
+import type { PlotData } from '../../../experiments/chart/plot-data.ts';
+import type { CurveGuess } from '../../../experiments/experiment.ts';
 import { measureWords, variedWords } from '../../../experiments/value-words.ts';
 import { textWidth } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
 import { useDrag } from '../../components/use-drag.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
-import { Drawn, Marks, spotOf } from './frame/drawn.tsx';
+import { ChartSvg, Marks, pointerPosition } from './frame/chart-svg.tsx';
 
 interface Props {
-  readonly plotted: Plotted;
-  readonly size: Size;
-  readonly guess: Guess;
+  readonly plotted: PlotData;
+  readonly size: ChartSize;
+  readonly guess: CurveGuess;
   /** Called with the columns that changed and their new values. */
   readonly onGuess: (changes: ReadonlyMap<number, number>) => void;
 }
@@ -55,14 +55,14 @@ function guessAt({ value, top, bottom }: Axes, y: number): number {
   );
 }
 
-function bubbleMarks(text: string, { x, y }: Spot, axes: Axes): Mark[] {
+function bubbleMarks(text: string, { x, y }: ChartPoint, axes: Axes): ChartMark[] {
   const width = textWidth(text, 14, true) + 28;
   const center = Math.max(width / 2, Math.min(x, axes.width - width / 2));
   const middle = y < 56 ? y + 38 : y - 38;
   return pillMarks(text, 14, { x: center, y: middle }, width);
 }
 
-function marksOf({ plotted, guess }: Props, axes: Axes): Mark[] {
+function marksOf({ plotted, guess }: Props, axes: Axes): ChartMark[] {
   const { columns, top, bottom } = axes;
   const guides = columns
     .filter(({ index }) => guess[index] === null)
@@ -85,7 +85,7 @@ const listenForArrows = (enter: () => void): (() => void) =>
   });
 
 interface Stroke {
-  last: Spot;
+  last: ChartPoint;
   readonly crossed: Set<number>;
 }
 
@@ -97,9 +97,9 @@ export function GuessChart(props: Props): ReactNode {
   const [active, setActive] = useState<number | null>(null);
   const handles = useRef<(SVGGElement | null)[]>([]);
   useEffect(() => listenForArrows(() => handles.current[0]?.focus()), []);
-  const focus = (column: Column | undefined): void =>
+  const focus = (column: ChartColumn | undefined): void =>
     column && handles.current[column.index]?.focus({ preventScroll: true });
-  const heightOf = (column: Column | undefined): number | null => {
+  const heightOf = (column: ChartColumn | undefined): number | null => {
     const guessed = guess[column?.index ?? -1] ?? null;
     return guessed === null ? null : value.y(guessed);
   };
@@ -111,29 +111,32 @@ export function GuessChart(props: Props): ReactNode {
   };
 
   // A column keeps the height at which the stroke crossed it, so that the guess is the curve that was drawn.
-  const draw = (spot: Spot, stroke: Stroke): void => {
+  const draw = (pointer: ChartPoint, stroke: Stroke): void => {
     const { last, crossed } = stroke;
-    const along = scaleLinear([last.x, spot.x], [last.y, spot.y]);
-    const passed = columns.filter(({ x }) => (x - last.x) * (x - spot.x) <= 0);
+    const along = scaleLinear([last.x, pointer.x], [last.y, pointer.y]);
+    const passed = columns.filter(({ x }) => (x - last.x) * (x - pointer.x) <= 0);
     const changes = new Map(passed.map(({ index, x }) => [index, guessAt(axes, along(x))]));
     for (const { index } of passed) crossed.add(index);
-    const nearest = least(columns, ({ x }) => Math.abs(x - spot.x));
-    if (nearest !== undefined && (!crossed.has(nearest.index) || Math.abs(nearest.x - spot.x) < 12))
-      changes.set(nearest.index, guessAt(axes, spot.y));
-    stroke.last = spot;
+    const nearest = least(columns, ({ x }) => Math.abs(x - pointer.x));
+    if (
+      nearest !== undefined &&
+      (!crossed.has(nearest.index) || Math.abs(nearest.x - pointer.x) < 12)
+    )
+      changes.set(nearest.index, guessAt(axes, pointer.y));
+    stroke.last = pointer;
     onGuess(changes);
     focus(nearest);
   };
   const drag = useDrag({
     onStart(event) {
       event.preventDefault();
-      const stroke: Stroke = { last: spotOf(event), crossed: new Set() };
+      const stroke: Stroke = { last: pointerPosition(event), crossed: new Set() };
       draw(stroke.last, stroke);
       return stroke;
     },
-    onMove: (pointer, stroke) => draw(spotOf(pointer), stroke),
+    onMove: (pointer, stroke) => draw(pointerPosition(pointer), stroke),
   });
-  const press = (event: KeyboardEvent, column: Column): void => {
+  const press = (event: KeyboardEvent, column: ChartColumn): void => {
     const place = columns.indexOf(column);
     const rise = RISES[event.key];
     const step = SIDEWAYS[event.key];
@@ -148,7 +151,7 @@ export function GuessChart(props: Props): ReactNode {
   const held = columns.find(({ index }) => index === active);
   const heldY = heightOf(held);
   return (
-    <Drawn
+    <ChartSvg
       drawing={{ ...size, marks: marksOf(props, axes) }}
       className="plot-drawing guess-chart"
       role="group"
@@ -194,6 +197,6 @@ export function GuessChart(props: Props): ReactNode {
           <Marks marks={bubbleMarks(wordsAt(held.index), { x: held.x, y: heldY }, axes)} />
         </g>
       )}
-    </Drawn>
+    </ChartSvg>
   );
 }

@@ -3,24 +3,24 @@
 import { Fragment, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { scaleWords, seriesName } from '../../../experiments/chart/chart-words.ts';
-import { plottedOf } from '../../../experiments/chart/plotted.ts';
-import type { Experiment, Guess } from '../../../experiments/experiment.ts';
+import { plotDataOf } from '../../../experiments/chart/plot-data.ts';
+import type { Experiment, CurveGuess } from '../../../experiments/experiment.ts';
 import { paragraph, rich, t } from '../../../language/translate.ts';
 import { BigButton } from '../../components/big-button.tsx';
 import { Button } from '../../components/button.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { ChartArea, FootNote, Paragraphs } from './frame/chart-frame.tsx';
-import { ChartRoom } from './frame/drawn.tsx';
+import { ChartViewport } from './frame/chart-svg.tsx';
 import { GuessChart } from './guess-chart.tsx';
-import { plannedRuns, type ExperimentTask, type Trial, type TrialState } from './trial.ts';
+import { plannedRuns, type ExperimentHomework, type TrialStore, type TrialState } from './trial.ts';
 
-const guessOf = ({ experiment, guess }: TrialState): Guess =>
+const guessOf = ({ experiment, guess }: TrialState): CurveGuess =>
   guess ?? experiment.x.values.map(() => null);
 
 export function GuessWords({ state }: { readonly state: TrialState }): ReactNode {
   const { series } = state.experiment;
   const count = plannedRuns(state);
-  const invitation =
+  const prompt =
     series === null
       ? rich(
           '<strong>Draw what you expect.</strong> Then Loom will try it {count, plural, one {once} other {# times}} and find out.',
@@ -30,15 +30,15 @@ export function GuessWords({ state }: { readonly state: TrialState }): ReactNode
           '<strong>Draw what you expect</strong> for “{series}.” Then Loom will find out in {count, plural, one {# run} other {# runs}}.',
           { series: seriesName(series, 0), count },
         );
-  return <Paragraphs of={[invitation]} />;
+  return <Paragraphs of={[prompt]} />;
 }
 
 export function GuessActions({
   trial,
   task,
 }: {
-  readonly trial: Trial;
-  readonly task: ExperimentTask | undefined;
+  readonly trial: TrialStore;
+  readonly task: ExperimentHomework | undefined;
 }): ReactNode {
   const guess = guessOf(useStore(trial));
   const run = (): void => {
@@ -80,12 +80,12 @@ export function GuessArea({
   trial,
   children,
 }: {
-  readonly trial: Trial;
+  readonly trial: TrialStore;
   readonly children?: ReactNode;
 }): ReactNode {
   const state = useStore(trial);
   const { phone } = useScreenKind();
-  const plotted = plottedOf(state.experiment, [], { ...state, guess: null });
+  const plotted = plotDataOf(state.experiment, [], { ...state, guess: null });
   const guess = guessOf(state);
   const open = guess.filter((value) => value === null).length;
   const change = (changes: ReadonlyMap<number, number>): void =>
@@ -122,7 +122,7 @@ export function GuessArea({
         </>
       }
     >
-      <ChartRoom>
+      <ChartViewport>
         {(size) =>
           state.ends === null ? (
             <p className="guess-wait">{t('Choosing the axes…')}</p>
@@ -130,7 +130,7 @@ export function GuessArea({
             <GuessChart plotted={plotted} size={size} guess={guess} onGuess={change} />
           )
         }
-      </ChartRoom>
+      </ChartViewport>
     </ChartArea>
   );
 }

@@ -1,14 +1,14 @@
 // Repeats one run of an experiment, and opens its recording in the workbench.
 
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
-import type { Plotted } from '../../../experiments/chart/plotted.ts';
-import type { Run } from '../../../experiments/experiment.ts';
+import type { PlotData } from '../../../experiments/chart/plot-data.ts';
+import type { ExperimentRun } from '../../../experiments/experiment.ts';
 import { t } from '../../../language/translate.ts';
 import { asSentence } from '../../../projections/topics/wording/line.ts';
 import { repeatedRecording, watchRun } from '../../actions/lesson/watch-run.ts';
 import { runOrigin, runTitle } from './run-words.ts';
 
-export async function openRun(plotted: Plotted, run: Run): Promise<void> {
+export async function openRun(plotted: PlotData, run: ExperimentRun): Promise<void> {
   const repeated = experimentThreads().work('recording', { experiment: plotted.experiment, run });
   const recording = await repeatedRecording(repeated.then((each) => each.recording));
   if (recording === null) return;

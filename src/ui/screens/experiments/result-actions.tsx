@@ -6,24 +6,24 @@ import { t } from '../../../language/translate.ts';
 import { EXPERIMENT_IDS } from '../../../lessons/experiments/all.ts';
 import { experimentProgressId } from '../../../lessons/road.ts';
 import { isBuiltIn } from '../../actions/lesson/experiment-address.ts';
-import { wayTo, type Way } from '../../actions/lesson/item-list.ts';
+import { linkTo, type NavLink } from '../../actions/lesson/exit-links.ts';
 import { BigButton } from '../../components/big-button.tsx';
 import { noteExperiment } from '../../state/library/progress.ts';
 import { ResultQuestion } from './result-question.tsx';
-import type { ExperimentTask, Trial } from './trial.ts';
+import type { ExperimentHomework, TrialStore } from './trial.ts';
 
 interface Props {
-  readonly trial: Trial;
-  readonly task: ExperimentTask | undefined;
+  readonly trial: TrialStore;
+  readonly task: ExperimentHomework | undefined;
   /** Additional large buttons. */
   readonly children?: ReactNode;
 }
 
-function wayAfter(id: string): Way {
+function linkAfter(id: string): NavLink {
   const source = EXPERIMENT_IDS[EXPERIMENT_IDS.indexOf(id) + 1];
   return source === undefined
-    ? wayTo(t('Back to the course'), { screen: 'course' })
-    : wayTo(t('Next experiment'), { screen: 'experiment', source });
+    ? linkTo(t('Back to the course'), { screen: 'course' })
+    : linkTo(t('Next experiment'), { screen: 'experiment', source });
 }
 
 function reveal(button: HTMLElement | null): void {
@@ -31,7 +31,13 @@ function reveal(button: HTMLElement | null): void {
 }
 
 /** A button that appears under an answer may be below the fold, so it is scrolled into view. */
-const Onward = ({ way, isNew }: { readonly way: Way; readonly isNew?: boolean }): ReactNode => (
+const NextLink = ({
+  way,
+  isNew,
+}: {
+  readonly way: NavLink;
+  readonly isNew?: boolean;
+}): ReactNode => (
   <BigButton isPrimary ref={isNew ? reveal : null} onClick={way.go}>
     {way.words}
   </BigButton>
@@ -51,14 +57,14 @@ export function ResultActions({ trial, task, children }: Props): ReactNode {
       <>
         {ask !== null && <ResultQuestion ask={ask} answer={task.answer} onAnswer={task.onAnswer} />}
         {(ask === null || task.answer !== null) && (
-          <Onward way={task.onward} isNew={wasUnanswered} />
+          <NextLink way={task.onward} isNew={wasUnanswered} />
         )}
         {children}
       </>
     );
   return (
     <>
-      {isOnRoad && <Onward way={wayAfter(id)} />}
+      {isOnRoad && <NextLink way={linkAfter(id)} />}
       {children}
       {ask !== null && ask.answer !== null && (
         <details className="trial-check">

@@ -1,17 +1,17 @@
 // Renders the question about an experiment's results. Only the first answer counts.
 
 import type { ReactNode } from 'react';
-import type { Ask } from '../../../experiments/experiment.ts';
+import type { ExperimentQuestion } from '../../../experiments/experiment.ts';
 import { t } from '../../../language/translate.ts';
 import { Icon } from '../../components/icon.tsx';
 
 interface Props {
-  readonly ask: Ask;
+  readonly ask: ExperimentQuestion;
   readonly answer: string | null;
   readonly onAnswer: (option: string) => void;
 }
 
-function verdictOf(ask: Ask, answer: string): string {
+function verdictOf(ask: ExperimentQuestion, answer: string): string {
   const right = ask.options.find(({ id }) => id === ask.answer);
   if (right === undefined) return t('Thanks for your answer.');
   return right.id === answer

@@ -3,37 +3,42 @@
 
 import type { ReactNode } from 'react';
 import type { Dot } from '../../../experiments/chart/dots.ts';
-import { seriesLook } from '../../../experiments/chart/looks.ts';
-import { lineMark, type Mark, type Size, type Spot } from '../../../experiments/chart/marks.ts';
-import type { Plotted } from '../../../experiments/chart/plotted.ts';
+import { seriesStyle } from '../../../experiments/chart/series-styles.ts';
+import {
+  lineMark,
+  type ChartMark,
+  type ChartSize,
+  type ChartPoint,
+} from '../../../experiments/chart/marks.ts';
+import type { PlotData } from '../../../experiments/chart/plot-data.ts';
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { typeScale, useSize } from '../../components/use-size.ts';
-import { Drawn } from './frame/drawn.tsx';
+import { ChartSvg } from './frame/chart-svg.tsx';
 import { openRun } from './open-run.ts';
 import { runDetails, runOrigin, runTitle } from './run-words.ts';
 
 interface Props {
-  readonly plotted: Plotted;
+  readonly plotted: PlotData;
   readonly dot: Dot;
-  readonly size: Size;
+  readonly size: ChartSize;
 }
 
 const WIDTH = 300;
 /** The card keeps these distances from its dot, so that the neighboring dots stay visible. */
-const ASIDE = 64;
-const APART = 24;
+const GAP_X = 64;
+const GAP_Y = 24;
 
-const within = (value: number, low: number, high: number): number =>
+const clamp = (value: number, low: number, high: number): number =>
   Math.max(low, Math.min(value, high));
 
-function cornerOf({ x, y }: Spot, card: Size, chart: Size): Spot {
-  const level = within(y - 48, 0, chart.height - card.height);
-  if (x + ASIDE + card.width <= chart.width) return { x: x + ASIDE, y: level };
-  if (x - ASIDE - card.width >= 0) return { x: x - ASIDE - card.width, y: level };
+function cornerOf({ x, y }: ChartPoint, card: ChartSize, chart: ChartSize): ChartPoint {
+  const level = clamp(y - 48, 0, chart.height - card.height);
+  if (x + GAP_X + card.width <= chart.width) return { x: x + GAP_X, y: level };
+  if (x - GAP_X - card.width >= 0) return { x: x - GAP_X - card.width, y: level };
   return {
-    x: within(x - card.width / 2, 0, chart.width - card.width),
-    y: y > chart.height / 2 ? y - APART - card.height : y + APART,
+    x: clamp(x - card.width / 2, 0, chart.width - card.width),
+    y: y > chart.height / 2 ? y - GAP_Y - card.height : y + GAP_Y,
   };
 }
 
@@ -44,17 +49,17 @@ export function RunCard({ plotted, dot, size }: Props): ReactNode {
   const corner = cornerOf(dot, card, size);
   const { x, y, run } = dot;
   const edge = {
-    x: within(x, corner.x, corner.x + card.width),
-    y: within(y, corner.y, corner.y + card.height),
+    x: clamp(x, corner.x, corner.x + card.width),
+    y: clamp(y, corner.y, corner.y + card.height),
   };
-  const marks: Mark[] = [
+  const marks: ChartMark[] = [
     lineMark(dot, edge, { stroke: 'ink', strokeWidth: 1.5 }),
     { kind: 'circle', x, y, radius: 9, fill: 'paper', stroke: 'ink', strokeWidth: 2 },
-    { kind: 'circle', x, y, radius: 4, fill: run.ok ? seriesLook(dot.series).paint : 'fault' },
+    { kind: 'circle', x, y, radius: 4, fill: run.ok ? seriesStyle(dot.series).paint : 'fault' },
   ];
   return (
     <>
-      <Drawn drawing={{ ...size, marks }} aria-hidden="true" pointerEvents="none" />
+      <ChartSvg drawing={{ ...size, marks }} aria-hidden="true" pointerEvents="none" />
       <div
         className="run-card"
         ref={ref}

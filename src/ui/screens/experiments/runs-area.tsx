@@ -4,7 +4,7 @@ import { Fragment, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { readingWords, seriesName } from '../../../experiments/chart/chart-words.ts';
 import { experimentSvg } from '../../../experiments/chart/experiment-svg.ts';
-import type { Plotted } from '../../../experiments/chart/plotted.ts';
+import type { PlotData } from '../../../experiments/chart/plot-data.ts';
 import { experimentCsv } from '../../../experiments/csv.ts';
 import type { Theory } from '../../../experiments/experiment.ts';
 import { seedsProblem } from '../../../experiments/limits.ts';
@@ -16,14 +16,14 @@ import { useScreenKind } from '../../components/use-size.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { ChartFiles } from './frame/chart-files.tsx';
 import { ChartArea } from './frame/chart-frame.tsx';
-import { ChartRoom } from './frame/drawn.tsx';
+import { ChartViewport } from './frame/chart-svg.tsx';
 import { RunsChart } from './runs-chart.tsx';
 import { RunsTable } from './runs-table.tsx';
-import type { Trial } from './trial.ts';
+import type { TrialStore } from './trial.ts';
 
 interface Props {
-  readonly trial: Trial;
-  readonly plotted: Plotted;
+  readonly trial: TrialStore;
+  readonly plotted: PlotData;
   /** Extra tools for the footer. */
   readonly children?: ReactNode;
 }
@@ -31,7 +31,7 @@ interface Props {
 export function RunsArea({ trial, plotted, children }: Props): ReactNode {
   const { stage, seeds, chosen, isTable } = useStore(trial);
   const { phone } = useScreenKind();
-  const invitation = phone
+  const hint = phone
     ? t('Tap a dot to see what happened.')
     : t('Click a dot to see what happened.');
   const count = plotted.points.reduce((sum, { runs }) => sum + runs.length, 0);
@@ -40,9 +40,7 @@ export function RunsArea({ trial, plotted, children }: Props): ReactNode {
       title={plotted.measure.label}
       about={
         <>
-          {isTable
-            ? t('Each row sums up the runs at one point.')
-            : readingWords(plotted, invitation)}
+          {isTable ? t('Each row sums up the runs at one point.') : readingWords(plotted, hint)}
           {plotted.theories.map((theory, i) => (
             <Fragment key={i}>
               {' '}
@@ -64,7 +62,7 @@ export function RunsArea({ trial, plotted, children }: Props): ReactNode {
       {isTable ? (
         <RunsTable plotted={plotted} />
       ) : (
-        <ChartRoom>
+        <ChartViewport>
           {(size) => (
             <RunsChart
               plotted={plotted}
@@ -73,7 +71,7 @@ export function RunsArea({ trial, plotted, children }: Props): ReactNode {
               onChoose={(run) => trial.setState({ chosen: run })}
             />
           )}
-        </ChartRoom>
+        </ChartViewport>
       )}
     </ChartArea>
   );

@@ -5,20 +5,20 @@ import { group } from 'd3';
 import { useMemo, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { dotNear, type Dot } from '../../../experiments/chart/dots.ts';
 import { experimentChart, type Chart } from '../../../experiments/chart/experiment-chart.ts';
-import type { Size } from '../../../experiments/chart/marks.ts';
-import type { Plotted } from '../../../experiments/chart/plotted.ts';
-import type { Run } from '../../../experiments/experiment.ts';
+import type { ChartSize } from '../../../experiments/chart/marks.ts';
+import type { PlotData } from '../../../experiments/chart/plot-data.ts';
+import type { ExperimentRun } from '../../../experiments/experiment.ts';
 import { t } from '../../../language/translate.ts';
 import { hasModifier } from '../../navigation/keys.ts';
-import { Drawn, spotOf } from './frame/drawn.tsx';
+import { ChartSvg, pointerPosition } from './frame/chart-svg.tsx';
 import { openRun } from './open-run.ts';
 import { RunCard } from './run-card.tsx';
 
 interface Props {
-  readonly plotted: Plotted;
-  readonly size: Size;
-  readonly chosen: Run | null;
-  readonly onChoose: (run: Run | null) => void;
+  readonly plotted: PlotData;
+  readonly size: ChartSize;
+  readonly chosen: ExperimentRun | null;
+  readonly onChoose: (run: ExperimentRun | null) => void;
 }
 
 /** A dot is tiny, so a finger may miss it by this much. */
@@ -40,14 +40,16 @@ function dotAfter({ dots, points }: Chart, from: Dot | undefined, key: string): 
     dots.toSorted((a, b) => b.y - a.y),
     ({ run }) => run.point,
   );
-  const piles = points.map(({ index }) => byPoint.get(index)).filter((pile) => pile !== undefined);
-  const middleOf = (pile: readonly Dot[] = []): Dot | undefined =>
-    pile[Math.floor((pile.length - 1) / 2)];
-  if (from === undefined) return middleOf(piles[0]);
-  const pile = byPoint.get(from.run.point) ?? [];
+  const stacks = points
+    .map(({ index }) => byPoint.get(index))
+    .filter((stack) => stack !== undefined);
+  const middleOf = (stack: readonly Dot[] = []): Dot | undefined =>
+    stack[Math.floor((stack.length - 1) / 2)];
+  if (from === undefined) return middleOf(stacks[0]);
+  const stack = byPoint.get(from.run.point) ?? [];
   const step = SIDEWAYS[key];
-  if (step !== undefined) return middleOf(piles[piles.indexOf(pile) + step]) ?? from;
-  return pile[Math.max(0, Math.min(pile.indexOf(from) + (RISES[key] ?? 0), pile.length - 1))];
+  if (step !== undefined) return middleOf(stacks[stacks.indexOf(stack) + step]) ?? from;
+  return stack[Math.max(0, Math.min(stack.indexOf(from) + (RISES[key] ?? 0), stack.length - 1))];
 }
 
 export function RunsChart({ plotted, size, chosen, onChoose }: Props): ReactNode {
@@ -56,7 +58,7 @@ export function RunsChart({ plotted, size, chosen, onChoose }: Props): ReactNode
     () => experimentChart(plotted, { width, height }),
     [plotted, width, height],
   );
-  const [pointedRun, setPointedRun] = useState<Run>();
+  const [pointedRun, setPointedRun] = useState<ExperimentRun>();
   const pointed = chart.dots.find(({ run }) => run === pointedRun);
   const dot = chart.dots.find(({ run }) => run === chosen);
   const press = (event: KeyboardEvent): void => {
@@ -69,7 +71,7 @@ export function RunsChart({ plotted, size, chosen, onChoose }: Props): ReactNode
   };
   return (
     <div onKeyDown={({ key }) => key === 'Escape' && onChoose(null)}>
-      <Drawn
+      <ChartSvg
         drawing={chart}
         className="plot-drawing runs-chart"
         role="application"
@@ -79,14 +81,16 @@ export function RunsChart({ plotted, size, chosen, onChoose }: Props): ReactNode
         cursor={pointed && 'pointer'}
         onKeyDown={press}
         // Click coordinates are rounded to whole pixels, so a click could select a neighbor of the highlighted dot.
-        onPointerUp={(event) => onChoose(dotNear(chart, spotOf(event), REACH)?.run ?? null)}
-        onPointerMove={(event) => setPointedRun(dotNear(chart, spotOf(event), REACH)?.run)}
+        onPointerUp={(event) =>
+          onChoose(dotNear(chart, pointerPosition(event), REACH)?.run ?? null)
+        }
+        onPointerMove={(event) => setPointedRun(dotNear(chart, pointerPosition(event), REACH)?.run)}
         onPointerLeave={() => setPointedRun(undefined)}
       >
         {pointed !== undefined && (
           <circle className="run-pointed" cx={pointed.x} cy={pointed.y} r={6} />
         )}
-      </Drawn>
+      </ChartSvg>
       <div aria-live="polite" aria-atomic="true">
         {dot !== undefined && <RunCard plotted={plotted} dot={dot} size={size} />}
       </div>

@@ -2,9 +2,9 @@
 
 import { groups } from 'd3';
 import type { ReactNode } from 'react';
-import { SHELF_NAMES } from '../../../experiments/chart/chart-words.ts';
-import { shelfOf, type Plotted, type PlottedPoint } from '../../../experiments/chart/plotted.ts';
-import type { Run } from '../../../experiments/experiment.ts';
+import { STRIP_NAMES } from '../../../experiments/chart/chart-words.ts';
+import { stripOf, type PlotData, type PlottedPoint } from '../../../experiments/chart/plot-data.ts';
+import type { ExperimentRun } from '../../../experiments/experiment.ts';
 import { measureWords, variedWords } from '../../../experiments/value-words.ts';
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
@@ -21,7 +21,7 @@ interface Field {
 
 const counted = (count: number): string => (count === 0 ? '' : t('{count, number}', { count }));
 
-function fieldsOf({ experiment, measure, theories, guess, points }: Plotted): Field[] {
+function fieldsOf({ experiment, measure, theories, guess, points }: PlotData): Field[] {
   const { series } = experiment;
   const words = (value: number | null = null): string =>
     value === null ? '' : measureWords(measure, value);
@@ -32,9 +32,9 @@ function fieldsOf({ experiment, measure, theories, guess, points }: Plotted): Fi
       cell: (point) => (series === null ? '' : variedWords(series, point.series)),
     },
     { head: t('Runs'), cell: ({ runs }) => counted(runs.length) },
-    { head: SHELF_NAMES.late(), cell: ({ summary }) => counted(summary.late) },
-    { head: SHELF_NAMES.empty(), cell: ({ summary }) => counted(summary.empty) },
-    { head: SHELF_NAMES.failed(), cell: ({ summary }) => counted(summary.failed) },
+    { head: STRIP_NAMES.late(), cell: ({ summary }) => counted(summary.late) },
+    { head: STRIP_NAMES.empty(), cell: ({ summary }) => counted(summary.empty) },
+    { head: STRIP_NAMES.failed(), cell: ({ summary }) => counted(summary.failed) },
     {
       head: isShare ? t('Measured') : t('Median'),
       cell: ({ summary }) => words(summary.estimate?.value),
@@ -59,11 +59,11 @@ function fieldsOf({ experiment, measure, theories, guess, points }: Plotted): Fi
 }
 
 function samplesOf(
-  plotted: Plotted,
+  plotted: PlotData,
   point: PlottedPoint,
-): { name: string; run: Run | undefined }[] {
-  return groups(point.runs, (run) => shelfOf(plotted, run)).flatMap(([shelf, runs]) => {
-    if (shelf !== null) return [{ name: SHELF_NAMES[shelf](), run: runs[0] }];
+): { name: string; run: ExperimentRun | undefined }[] {
+  return groups(point.runs, (run) => stripOf(plotted, run)).flatMap(([shelf, runs]) => {
+    if (shelf !== null) return [{ name: STRIP_NAMES[shelf](), run: runs[0] }];
     return [
       { name: t('Lowest'), run: runs[0] },
       {
@@ -75,7 +75,7 @@ function samplesOf(
   });
 }
 
-export function RunsTable({ plotted }: { readonly plotted: Plotted }): ReactNode {
+export function RunsTable({ plotted }: { readonly plotted: PlotData }): ReactNode {
   const { x } = plotted.experiment;
   const fields = fieldsOf(plotted);
   return (

@@ -2,28 +2,28 @@
 // screen, so Back from a watched run restores the results.
 
 import { createStore, type StoreApi } from 'zustand';
-import type { View } from '../../../experiments/chart/plotted.ts';
+import type { ChartView } from '../../../experiments/chart/plot-data.ts';
 import { givenEnds } from '../../../experiments/chart/value-axis.ts';
-import type { Experiment, Guess, Run } from '../../../experiments/experiment.ts';
+import type { Experiment, CurveGuess, ExperimentRun } from '../../../experiments/experiment.ts';
 import { reworded } from '../../../experiments/experiment-file.ts';
-import type { Way } from '../../actions/lesson/item-list.ts';
+import type { NavLink } from '../../actions/lesson/exit-links.ts';
 
 /** As homework, an experiment requires a guess, and neither the guess nor the answer can be changed once submitted. */
-export interface ExperimentTask {
-  readonly guess: Guess | null;
+export interface ExperimentHomework {
+  readonly guess: CurveGuess | null;
   readonly answer: string | null;
-  readonly onGuess: (guess: Guess) => void;
+  readonly onGuess: (guess: CurveGuess) => void;
   readonly onAnswer: (option: string) => void;
-  readonly onward: Way;
+  readonly onward: NavLink;
 }
 
-export interface TrialState extends View {
+export interface TrialState extends ChartView {
   readonly experiment: Experiment;
   readonly stage: 'guess' | 'running' | 'stopped' | 'result';
   /** The number of runs for each point. */
   readonly seeds: number;
   /** The runs, in order of completion. */
-  readonly runs: readonly Run[];
+  readonly runs: readonly ExperimentRun[];
   /**
    * Whether the pilot is done. Seed 1 runs invisibly during the guess, to size the axis, warm up the threads and prepare
    * the first dots.
@@ -31,19 +31,19 @@ export interface TrialState extends View {
   readonly hasPilot: boolean;
   /** Why the runs stopped, unless the user stopped them. */
   readonly problem: string | null;
-  readonly chosen: Run | null;
+  readonly chosen: ExperimentRun | null;
   readonly isTable: boolean;
   readonly answer: string | null;
 }
 
-export type Trial = StoreApi<TrialState>;
+export type TrialStore = StoreApi<TrialState>;
 
-const TRIALS_KEPT = 8;
+const TRIALS_MAX = 8;
 
 /** The trials by history entry, least recently shown first. */
-const trials = new Map<string, Trial>();
+const trials = new Map<string, TrialStore>();
 
-const newTrial = (experiment: Experiment, guess: Guess | null): Trial =>
+const newTrial = (experiment: Experiment, guess: CurveGuess | null): TrialStore =>
   createStore<TrialState>()(() => ({
     experiment,
     stage: guess === null ? 'guess' : 'running',
@@ -61,23 +61,27 @@ const newTrial = (experiment: Experiment, guess: Guess | null): Trial =>
   }));
 
 /** A task's guess can change while the screen is closed, as when another student takes over the browser. */
-function agrees({ stage, guess }: TrialState, task: ExperimentTask | undefined): boolean {
+function agrees({ stage, guess }: TrialState, task: ExperimentHomework | undefined): boolean {
   if (task === undefined) return true;
   return stage === 'guess' ? task.guess === null : task.guess?.join() === guess?.join();
 }
 
 /** A task that already has its guess begins with the runs. */
-export function trialOf(visit: string, experiment: Experiment, task?: ExperimentTask): Trial {
-  const kept = trials.get(visit);
+export function trialOf(
+  visit: string,
+  experiment: Experiment,
+  task?: ExperimentHomework,
+): TrialStore {
+  const saved = trials.get(visit);
   const trial =
-    kept !== undefined && agrees(kept.getState(), task)
-      ? kept
+    saved !== undefined && agrees(saved.getState(), task)
+      ? saved
       : newTrial(experiment, task?.guess ?? null);
   // A trial also survives a change of language.
   trial.setState({ experiment: reworded(trial.getState().experiment) });
   trials.delete(visit);
   trials.set(visit, trial);
-  for (const old of [...trials.keys()].slice(0, -TRIALS_KEPT)) trials.delete(old);
+  for (const old of [...trials.keys()].slice(0, -TRIALS_MAX)) trials.delete(old);
   return trial;
 }
 

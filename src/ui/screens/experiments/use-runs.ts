@@ -5,31 +5,31 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { errorText } from '../../../base/assert.ts';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
-import { generousEnds } from '../../../experiments/chart/value-axis.ts';
-import type { Run } from '../../../experiments/experiment.ts';
+import { paddedEnds } from '../../../experiments/chart/value-axis.ts';
+import type { ExperimentRun } from '../../../experiments/experiment.ts';
 import { runExperiment } from '../../../experiments/run-experiment.ts';
-import type { Trial, TrialState } from './trial.ts';
+import type { TrialStore, TrialState } from './trial.ts';
 import { throttled } from '../../clock/timers.ts';
 
 /** The chart is redrawn less often as it grows, to leave the CPU to the runs. */
 const pauseMs = (runs: number): number => 250 + runs / 25;
 
 /** Adds the runs that the trial lacks, up to the seed `to`. */
-async function addRuns(trial: Trial, to: number, signal: AbortSignal): Promise<void> {
+async function addRuns(trial: TrialStore, to: number, signal: AbortSignal): Promise<void> {
   const before = trial.getState();
   const runs = [...before.runs];
   const threads = experimentThreads();
   const show = (): void => {
-    later.cancel();
+    throttle.cancel();
     trial.setState({ runs: [...runs] });
   };
-  const later = throttled(show);
+  const throttle = throttled(show);
   const stop = (): void => {
     show();
     threads.cancel();
   };
-  const onRuns = (added: readonly Run[]): void => {
-    later.request(runs.length === 0 ? 0 : pauseMs(runs.length));
+  const onRuns = (added: readonly ExperimentRun[]): void => {
+    throttle.request(runs.length === 0 ? 0 : pauseMs(runs.length));
     runs.push(...added);
   };
   signal.addEventListener('abort', stop);
@@ -43,11 +43,11 @@ async function addRuns(trial: Trial, to: number, signal: AbortSignal): Promise<v
 
 function afterPilot({ experiment, runs, ends }: TrialState): Partial<TrialState> {
   const sample = runs.flatMap((run) => (run.ok ? (run.values[0] ?? []) : []));
-  return { hasPilot: true, ends: ends ?? generousEnds(experiment.measures[0], sample) };
+  return { hasPilot: true, ends: ends ?? paddedEnds(experiment.measures[0], sample) };
 }
 
 /** Returns the state change for when the runs are done. The student may start the rest while the pilot is still running. */
-async function runWanted(trial: Trial, signal: AbortSignal): Promise<Partial<TrialState>> {
+async function runPending(trial: TrialStore, signal: AbortSignal): Promise<Partial<TrialState>> {
   const isGuessing = (): boolean => trial.getState().stage === 'guess';
   if (isGuessing()) await addRuns(trial, 1, signal);
   if (isGuessing()) return afterPilot(trial.getState());
@@ -61,17 +61,17 @@ function stoppedBy(state: TrialState, error: unknown): Partial<TrialState> {
   return { stage: 'stopped', problem: errorText(error) };
 }
 
-const wantsRuns = ({ stage, hasPilot }: TrialState): boolean =>
+const needsRuns = ({ stage, hasPilot }: TrialState): boolean =>
   stage === 'running' || (stage === 'guess' && !hasPilot);
 
-export function useRuns(trial: Trial): void {
-  const isWanted = useStore(trial, wantsRuns);
+export function useRuns(trial: TrialStore): void {
+  const isNeeded = useStore(trial, needsRuns);
   useEffect(() => {
-    if (!isWanted) return undefined;
+    if (!isNeeded) return undefined;
     const left = new AbortController();
-    void runWanted(trial, left.signal)
+    void runPending(trial, left.signal)
       .catch((error: unknown) => stoppedBy(trial.getState(), error))
       .then((change) => left.signal.aborted || trial.setState(change));
     return () => left.abort();
-  }, [trial, isWanted]);
+  }, [trial, isNeeded]);
 }

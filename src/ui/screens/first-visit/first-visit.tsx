@@ -3,7 +3,7 @@
 import { useEffect, type ReactNode } from 'react';
 import { killLeaderWords } from '../../../projections/explanations/actions/first-step.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { soonModule } from '../../components/soon.ts';
+import { deferredModule } from '../../components/deferred.ts';
 import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
 import { act } from '../../actions/act.ts';
 import {
@@ -15,13 +15,13 @@ import {
 } from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useBrokenInvariants } from '../../state/view/use-violations.ts';
-import { NextButton, VisitColumn } from './opening-parts.tsx';
+import { NextButton, FirstColumn } from './opening-parts.tsx';
 import { openingOf } from './opening.ts';
-import type { Visit } from './tour-parts.tsx';
+import type { TourView } from './tour-parts.tsx';
 
-const useTourCode = soonModule(() => import('./tour-parts.tsx'));
+const useTourCode = deferredModule(() => import('./tour-parts.tsx'));
 
-function openingVisit(world: World): Visit {
+function openingTour(world: World): TourView {
   const { head, kill } = openingOf(world);
   const step = kill && { type: 'command' as const, command: kill, ...killLeaderWords() };
   return {
@@ -41,7 +41,7 @@ export function FirstVisit(): ReactNode {
   const broken = useBrokenInvariants();
   // The button stays the same element when the tour's code loads, so that it loses neither a click nor the focus.
   const visit = useStageModel(
-    (world, now) => code?.visitOf(world, now, broken, playing) ?? openingVisit(world),
+    (world, now) => code?.tourViewOf(world, now, broken, playing) ?? openingTour(world),
     [code, broken, playing],
   );
   const { what, then, step, next } = visit;
@@ -60,15 +60,15 @@ export function FirstVisit(): ReactNode {
   // Hide the tour's button during a replay, where it would invite the user to change the past.
   if (useReplayedStory())
     return (
-      <VisitColumn head={what} text={then} isTouring>
+      <FirstColumn head={what} text={then} isTouring>
         {null}
-      </VisitColumn>
+      </FirstColumn>
     );
   return (
-    <VisitColumn head={what} text={then} isTouring={visit.act !== null}>
+    <FirstColumn head={what} text={then} isTouring={visit.act !== null}>
       {/* The second click of a double click would land on the next step. */}
       {next !== null && <NextButton words={next} onClick={({ detail }) => detail < 2 && press()} />}
       {code !== null && <code.TourLinks visit={visit} />}
-    </VisitColumn>
+    </FirstColumn>
   );
 }

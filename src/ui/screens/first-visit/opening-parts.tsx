@@ -3,7 +3,7 @@
 
 import type { MouseEvent, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { Way } from '../../actions/lesson/item-list.ts';
+import type { NavLink } from '../../actions/lesson/exit-links.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon, type IconName, Logo } from '../../components/icon.tsx';
 
@@ -24,7 +24,7 @@ interface ColumnProps {
   readonly children: ReactNode;
 }
 
-export const VisitColumn = ({ head, text, isTouring, children }: ColumnProps): ReactNode => (
+export const FirstColumn = ({ head, text, isTouring, children }: ColumnProps): ReactNode => (
   <section className="first-visit" aria-label={t('Now')} data-touring={isTouring || undefined}>
     <div className="first-visit-head" role="status">
       <h1>{head}</h1>
@@ -61,15 +61,15 @@ export const NextButton = ({ words, onClick }: NextProps): ReactNode => (
   </button>
 );
 
-interface FootProps {
-  readonly links: readonly Way[];
+interface FooterProps {
+  readonly links: readonly NavLink[];
   readonly acts: readonly string[];
   /** The index of the current act, or −1 before the first. */
   readonly current: number;
 }
 
 /** The tour may load before the full style sheet, so its markup is here, where index.html has the styles for it. */
-export const TourFoot = ({ links, acts, current }: FootProps): ReactNode => (
+export const TourFooter = ({ links, acts, current }: FooterProps): ReactNode => (
   <>
     <div className="tour-links">
       {links.map(({ words, go }) => (

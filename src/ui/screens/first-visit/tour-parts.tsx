@@ -4,7 +4,7 @@
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import {
-  ACTS,
+  TOUR_ACTS,
   tourOf,
   type TourAct,
   type TourStep,
@@ -14,19 +14,19 @@ import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { chooseScreen, goToTraffic } from '../../actions/cluster-screen.ts';
-import { openFromTour } from '../../actions/lesson/item-list.ts';
+import { openFromTour } from '../../actions/lesson/exit-links.ts';
 import { replayRun, useSharedHistory } from '../../actions/lesson/replay-run.ts';
 import { openTransactions } from '../../actions/open-transactions.ts';
-import { WISH_ICONS } from '../../actions/wish-icons.ts';
+import { TRY_ICONS } from '../../actions/try-icons.ts';
 import { useLive, useLiveModel, useModel } from '../../state/cluster/live.ts';
-import { hasActions } from '../../state/cluster/readings.ts';
-import { type NextWords, TourFoot } from './opening-parts.tsx';
+import { hasActions } from '../../state/cluster/world-queries.ts';
+import { type NextWords, TourFooter } from './opening-parts.tsx';
 import { startTourOver } from './tour-steps.ts';
-import { commandIcon } from '../../../projections/topics/commands/all.ts';
+import { commandIcon } from '../../../projections/topics/commands/command-words.ts';
 
 export { followTour, takeStep } from './tour-steps.ts';
 
-export interface Visit {
+export interface TourView {
   readonly what: string;
   readonly then: string | null;
   readonly act: TourAct | null;
@@ -34,12 +34,12 @@ export interface Visit {
   readonly next: NextWords | null;
 }
 
-export function visitOf(
+export function tourViewOf(
   world: World,
   now: Micros,
   broken: readonly BrokenInvariant[],
   isPlaying: boolean,
-): Visit {
+): TourView {
   const { what, then, pace } = narrate(world, now, broken);
   const { act, step } = tourOf(world, pace === 'rest');
   return { what, then, act, step, next: wordsOf(step, isPlaying) };
@@ -49,8 +49,8 @@ function wordsOf(step: TourStep, isPlaying: boolean): NextWords {
   switch (step.type) {
     case 'command':
       return { ...step, icon: commandIcon(step.command) ?? 'play' };
-    case 'wish':
-      return { ...step, icon: WISH_ICONS[step.wish.type] };
+    case 'try':
+      return { ...step, icon: TRY_ICONS[step.request.type] };
     case 'watch':
       return isPlaying
         ? { icon: 'clock', label: step.label, hint: t('In slow motion'), isWaiting: true }
@@ -73,7 +73,7 @@ const ABOUT: Readonly<Record<TourAct, { readonly name: () => string; readonly st
 const isChanged = ({ history }: World): boolean =>
   history.some((item) => item.type === 'single' && item.single.type !== 'setup');
 
-export function TourLinks({ visit: { act, step } }: { readonly visit: Visit }): ReactNode {
+export function TourLinks({ visit: { act, step } }: { readonly visit: TourView }): ReactNode {
   const live = useLive();
   const canReplay = useLiveModel(hasActions);
   // In a shared run, the acts would show the sender's progress as if it were the newcomer's.
@@ -90,7 +90,7 @@ export function TourLinks({ visit: { act, step } }: { readonly visit: Visit }): 
       go: () => void startTourOver(live.session),
     },
   ].filter((link) => link !== false);
-  const acts = ACTS.map((each) => ABOUT[each].name());
-  const current = act === null || isShared ? -1 : ACTS.indexOf(act);
-  return <TourFoot links={links} acts={acts} current={current} />;
+  const acts = TOUR_ACTS.map((each) => ABOUT[each].name());
+  const current = act === null || isShared ? -1 : TOUR_ACTS.indexOf(act);
+  return <TourFooter links={links} acts={acts} current={current} />;
 }

@@ -1,7 +1,7 @@
 // Runs the steps of the first screen's tour, and pauses time while the tour's transfer holds both of its locks.
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
-import { printWish } from '../../../lab/commands/print-wish.ts';
+import { printTry } from '../../../lab/commands/print-try-request.ts';
 import { tourOf, type TourStep } from '../../../projections/explanations/actions/tour.ts';
 import { startOver } from '../../actions/cluster-files.ts';
 import { paceByNarrator } from '../../actions/lesson/narrator-pace.ts';
@@ -24,8 +24,8 @@ export async function takeStep({ session, source }: Live, step: TourStep): Promi
     if (step.type === 'command') await act(session, step.command);
     else if (step.type === 'watch') source.lookBack.backToNow();
     else {
-      if (step.wish.type === 'move') hold = 'armed';
-      await runLine(session, printWish(step.wish));
+      if (step.request.type === 'move') hold = 'armed';
+      await runLine(session, printTry(step.request));
     }
   } finally {
     isStepping = false;
@@ -41,7 +41,7 @@ export async function startTourOver(session: Session): Promise<void> {
 /** Time resumes as soon as the user breaks something or leaves this screen. */
 export function followTour(live: Live): () => void {
   const { session, source } = live;
-  const goOn = (): void => {
+  const resume = (): void => {
     if (hold === 'holding') session.play();
     hold = 'off';
   };
@@ -51,7 +51,7 @@ export function followTour(live: Live): () => void {
     if (hold === 'holding' && !isLocked) {
       // The killed node's panel would cover the sentence or the next button.
       if (useViewer.getState().selection !== null) setViewer({ selection: null, panelOpen: false });
-      goOn();
+      resume();
     }
     if (hold !== 'armed' || !isLocked) return;
     hold = 'holding';
@@ -61,6 +61,6 @@ export function followTour(live: Live): () => void {
   return () => {
     stopHolding();
     stopPacing();
-    goOn();
+    resume();
   };
 }

@@ -29,14 +29,14 @@ import {
 } from '../../../grading/assignment.ts';
 import { readClassAssignment, readOpeningAssignment } from '../../../grading/class-assignment.ts';
 import { isClassFile } from '../../../grading/files/markup.ts';
-import { readOwnExperiment } from '../../../grading/experiment-task.ts';
-import { readOwnPuzzle } from '../../../grading/puzzle-task.ts';
+import { readCustomExperiment } from '../../../grading/experiment-task.ts';
+import { readCustomPuzzle } from '../../../grading/puzzle-task.ts';
 import { openingAddress } from '../../navigation/page-meta.ts';
-import { storedCollection, type Contents } from '../../platform/stored-collection.ts';
-import { noRoomWords, parseJson } from '../../platform/memory.ts';
+import { storedCollection, type CollectionContents } from '../../platform/stored-collection.ts';
+import { storageFullWords, parseJson } from '../../platform/web-storage.ts';
 import { offerUndo, showNotice } from '../../platform/notices.ts';
 import { askToPersist } from '../../platform/persistence.ts';
-import { offerFile } from '../../actions/say-done.ts';
+import { download } from '../../actions/report-and-save.ts';
 import { bytesOfFile } from '../../platform/choose-file.ts';
 
 const stored = storedCollection<Assignment>('assignment', (text, name) => {
@@ -54,7 +54,7 @@ interface Assignments {
   readonly unreadable: readonly string[];
 }
 
-function listOf({ entries, unreadable }: Contents<Assignment>): Assignments {
+function listOf({ entries, unreadable }: CollectionContents<Assignment>): Assignments {
   const copies = entries.map(({ value }) => value).toReversed();
   return {
     all: copies.filter((copy) => !isSuperseded(copy, copies)),
@@ -71,7 +71,7 @@ export const assignmentNamed = (id: string): Assignment | undefined =>
   useAssignments.getState().all.find((each) => each.id === id);
 
 /** Finds the stored assignment with the same id and revision. */
-export const keptRevision = (assignment: Assignment): Assignment | undefined =>
+export const storedRevision = (assignment: Assignment): Assignment | undefined =>
   stored.use.getState().entries.find(({ name }) => name === storageNameOf(assignment))?.value;
 
 /** A plan's assignment, with any changes that the teacher has made. */
@@ -79,14 +79,14 @@ export const usePlanned = (meeting: Meeting): Assignment =>
   useAssignments(({ all }) => all.find(({ id }) => id === meeting.id)) ?? assignmentOf(meeting);
 
 /** Stores an assignment in place of the one with the same id and revision. */
-export function keepAssignment(assignment: Assignment): void {
+export function storeAssignment(assignment: Assignment): void {
   const text = JSON.stringify(assignmentData(assignment));
   if (stored.put(text, { name: storageNameOf(assignment) }).refusal === null) return askToPersist();
   return showNotice({
     topic: 'lesson',
     text: t('“{title}” is not stored. {reason} Save its file before you close this tab.', {
       title: assignmentTitle(assignment),
-      reason: noRoomWords(),
+      reason: storageFullWords(),
     }),
   });
 }
@@ -95,19 +95,19 @@ export function removeAssignment(assignment: Assignment): void {
   const name = storageNameOf(assignment);
   stored.remove(stored.use.getState().entries.filter(({ value }) => storageNameOf(value) === name));
   offerUndo(t('Removed “{title}”.', { title: assignmentTitle(assignment) }), () =>
-    keepAssignment(assignment),
+    storeAssignment(assignment),
   );
 }
 
 export const saveAssignment = (assignment: Assignment): void =>
-  offerFile(writeAssignmentText(assignment), `${fileNameOf(assignment)}.yaml`, 'application/yaml');
+  download(writeAssignmentText(assignment), `${fileNameOf(assignment)}.yaml`, 'application/yaml');
 
 /** The assignment packaged into this page if it is a file for a class, or else null. */
 export const carriedAssignment = (): AssignmentRead | null =>
   readOpeningAssignment(openingAddress() ?? '', LIBRARY);
 
 /** Checks the file's type before its size, because the type is the real reason to reject a package or a PDF. */
-export async function textOf(file: File): Promise<Read<{ readonly text: string }>> {
+export async function readAssignmentFile(file: File): Promise<Read<{ readonly text: string }>> {
   const start = readFileText(await bytesOfFile(file.slice(0, 4096)));
   if (!start.ok) return start;
   const problem = sizeProblem(file.size, isClassFile(start.text) ? undefined : SCENE_BYTES_MAX);
@@ -121,12 +121,14 @@ export async function withTaskFiles(
   tasks: readonly Task[],
   files: readonly File[],
 ): Promise<Read<{ readonly tasks: readonly Task[] }> | null> {
-  const texts = (await Promise.all(files.map(textOf))).map((read) => (read.ok ? read.text : ''));
+  const texts = (await Promise.all(files.map(readAssignmentFile))).map((read) =>
+    read.ok ? read.text : '',
+  );
   if (texts.some(isClassFile) || !texts.every(isTaskText)) return null;
   const byKey = new Map(tasks.map((task) => [keyOf(task), task]));
   for (const [i, { name }] of files.entries()) {
     const text = texts[i] ?? '';
-    const read = isPuzzleText(text) ? readOwnPuzzle(text) : readOwnExperiment(text);
+    const read = isPuzzleText(text) ? readCustomPuzzle(text) : readCustomExperiment(text);
     if (!read.ok) return refuse(`${name}: ${read.reason}`);
     const { task } = read;
     const withheld = withheldProblem([task]);
@@ -144,7 +146,7 @@ export async function withTaskFiles(
 export async function openAssignmentFiles(files: readonly File[]): Promise<AssignmentRead> {
   const texts = new Map<string, string>();
   for (const file of files) {
-    const decoded = await textOf(file);
+    const decoded = await readAssignmentFile(file);
     if (!decoded.ok) return refuse(`${file.name}: ${decoded.reason}`);
     texts.set(file.name, decoded.text);
   }
@@ -156,15 +158,15 @@ export async function openAssignmentFiles(files: readonly File[]): Promise<Assig
   if (!read.ok) return refuse(`${name}: ${read.reason}`);
   const withheld = withheldProblem(read.assignment.tasks);
   if (withheld !== null) return refuse(`${name}: ${withheld}`);
-  const old = keptRevision(read.assignment);
-  keepAssignment(read.assignment);
+  const old = storedRevision(read.assignment);
+  storeAssignment(read.assignment);
   if (old !== undefined && writeAssignmentText(old) !== writeAssignmentText(read.assignment))
     offerUndo(
       t('This file replaced your stored “{title}”, because both have the id {id}.', {
         title: assignmentTitle(old),
         id: old.id,
       }),
-      () => keepAssignment(old),
+      () => storeAssignment(old),
     );
   return read;
 }

@@ -5,28 +5,31 @@ import { writeAssignmentText } from '../../../grading/assignment-text.ts';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage } from '../../../testing/dom/open-page.ts';
 import { assignmentWith } from '../../../testing/fixtures/class.ts';
-import { OWN_EXPERIMENT } from '../../../testing/fixtures/own-experiment.ts';
+import { CUSTOM_EXPERIMENT } from '../../../testing/fixtures/custom-experiment.ts';
 import {
   addFiles,
-  desk,
+  teacherOptions,
   OUTAGE,
   packedBy,
   QUIZ,
   savedBy,
-} from '../../../testing/dom/teachers-desk.ts';
+} from '../../../testing/dom/teacher-fixtures.ts';
 
 const ADDRESS = '?teachers=assignments&storage=memory';
 const ONLY_QUIZ = assignmentWith([{ lesson: QUIZ }]);
 
 /** Names are slow to compute for the whole list of tasks, so these tests first shorten it. */
-async function openFiltered(options: ReturnType<typeof desk>, filter: string): Promise<DomPage> {
+async function openFiltered(
+  options: ReturnType<typeof teacherOptions>,
+  filter: string,
+): Promise<DomPage> {
   const page = await openPage(ADDRESS, options);
   await page.fill(page.css('[type=search]'), filter);
   return page;
 }
 
 test('every choice goes into the teacher’s file, the class file and the link', async () => {
-  const page = await openFiltered(desk([ONLY_QUIZ]), 'own tasks');
+  const page = await openFiltered(teacherOptions([ONLY_QUIZ]), 'own tasks');
   await page.fill('Title', ' Big test ');
   await page.fill('Your words to the class', 'By Friday.');
   await page.fill(/^A prediction/, 'made');
@@ -34,14 +37,14 @@ test('every choice goes into the teacher’s file, the class file and the link',
   await page.click(/^Outage/);
   await page.click('A fixed seed for everybody');
   for (const points of ['2.5', '0']) await page.fill('Points for “Outage”', points);
-  await addFiles(page, { 'votes.json': JSON.stringify(OWN_EXPERIMENT) }, 'Open a file');
+  await addFiles(page, { 'votes.json': JSON.stringify(CUSTOM_EXPERIMENT) }, 'Open a file');
 
   expect(page.texts('[data-wrong]')).toEqual([]);
   const expected = assignmentWith(
     [
       { lesson: QUIZ, answers: 'shown' },
       { challenge: OUTAGE, seed: 'fixed', points: 2.5 },
-      { experiment: OWN_EXPERIMENT },
+      { experiment: CUSTOM_EXPERIMENT },
     ],
     { title: 'Big test', about: 'By Friday.', predictions: 'made' },
   );
@@ -66,7 +69,7 @@ test('tasks move within and between blocks, and an unchecked task returns to its
     { lesson: QUIZ },
     { rule: 'vote', block: 2 },
   ];
-  const page = await openPage(ADDRESS, desk([assignmentWith(tasks)]));
+  const page = await openPage(ADDRESS, teacherOptions([assignmentWith(tasks)]));
   const order = () =>
     page
       .texts('.task-order h2, .task-order li > span')
@@ -91,7 +94,7 @@ test('tasks move within and between blocks, and an unchecked task returns to its
 });
 
 test('an opened file replaces its namesake and is checked, and removing it can be undone', async () => {
-  const page = await openFiltered(desk([ONLY_QUIZ]), 'own tasks');
+  const page = await openFiltered(teacherOptions([ONLY_QUIZ]), 'own tasks');
   const titles = () => page.texts('select[aria-label=Assignment] > option').slice(0, -1);
   await addFiles(
     page,

@@ -4,7 +4,7 @@ import { Fragment, useEffect, useMemo, useState, type ReactNode } from 'react';
 import { shallow } from 'zustand/shallow';
 import { startReplays } from '../../../browser/page/replays.ts';
 import { withoutTask, withTask } from '../../../grading/arrange-tasks.ts';
-import { ruleTask, taskTitle } from '../../../grading/own-rule.ts';
+import { ruleTask, taskTitle } from '../../../grading/custom-rule.ts';
 import { puzzleTask } from '../../../grading/puzzle-task.ts';
 import { inLanguage, retyped, trimmed } from '../../../language/authored.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -12,8 +12,8 @@ import { hasTestedSeeds, isSuperseded } from '../../../lessons/plan-copies.ts';
 import { meetingNamed, MEETINGS } from '../../../lessons/plans.ts';
 import { ITEMS } from '../../../lessons/road.ts';
 import { assignmentOf } from '../../../lessons/schedule.ts';
-import { isOwnTask, taskAt } from '../../../lessons/tasks.ts';
-import { capital, withStop } from '../../../projections/state/format.ts';
+import { isCustomTask, taskAt } from '../../../lessons/tasks.ts';
+import { capital, withPeriod } from '../../../projections/state/format.ts';
 import {
   isPoints,
   keyOf,
@@ -28,17 +28,17 @@ import {
   type Task,
 } from '../../../grading/assignment.ts';
 import { hidesAnswers, lacksSolution } from '../../../scenes/for-students.ts';
-import type { Finding } from '../../../scenes/scene-warnings.ts';
+import type { SceneFinding } from '../../../scenes/scene-warnings.ts';
 import { Button } from '../../components/button.tsx';
 import { Checkbox, Options, Select, SelectField, TextField } from '../../components/fields.tsx';
-import { useOwnExercises } from '../../state/library/own-exercises.ts';
-import { ownPuzzleNamed, useOwnPuzzles } from '../../state/library/own-puzzles.ts';
-import { useOwnScenes } from '../../state/library/own-scenes.ts';
-import { DeskPage, TeachBar } from '../bars/desk-page.tsx';
+import { useCustomExercises } from '../../state/library/custom-exercises.ts';
+import { customPuzzleNamed, useCustomPuzzles } from '../../state/library/custom-puzzles.ts';
+import { useCustomScenes } from '../../state/library/custom-scenes.ts';
+import { SplitPage, TeachBar } from '../bars/split-page.tsx';
 import {
   assignmentNamed,
-  keepAssignment,
-  keptRevision,
+  storeAssignment,
+  storedRevision,
   openAssignmentFiles,
   removeAssignment,
   useAssignments,
@@ -69,27 +69,27 @@ const titled = (draft: Assignment): Assignment => ({
 export function Assignments() {
   const { unreadable } = useAssignments();
   const [draft, setDraft] = useState(() => useGradebook.getState().assignment ?? blank());
-  const [said, setSaid] = useState('');
+  const [message, setMessage] = useState('');
   const replace = (next: Assignment): void => {
     setDraft(next);
-    if (next.tasks.length > 0) keepAssignment(titled(next));
+    if (next.tasks.length > 0) storeAssignment(titled(next));
   };
   const change = (changes: Partial<Assignment>): void => replace({ ...draft, ...changes });
   const open = async (files: File[]) => {
     const added = await withTaskFiles(draft.tasks, files);
     if (added !== null) {
-      setSaid(added.ok ? t('Added to your own tasks, below.') : added.reason);
+      setMessage(added.ok ? t('Added to your own tasks, below.') : added.reason);
       if (added.ok) change({ tasks: added.tasks });
       return;
     }
     const read = await openAssignmentFiles(files);
-    setSaid(read.ok ? '' : read.reason);
+    setMessage(read.ok ? '' : read.reason);
     if (read.ok) setDraft(read.assignment);
   };
-  const stored = keptRevision(draft);
+  const stored = storedRevision(draft);
   const findings = useFindings(draft);
   return (
-    <DeskPage
+    <SplitPage
       bar={<TeachBar page="assignments" />}
       label={t('The assignment')}
       words={
@@ -123,7 +123,7 @@ export function Assignments() {
           )}
         </div>
         <p className="desk-note" role="status">
-          {[said, ...unreadable].join(' ').trim()}
+          {[message, ...unreadable].join(' ').trim()}
         </p>
         <NewerPlan assignment={titled(draft)} onChoose={setDraft} />
         <Fragment key={storageNameOf(draft)}>
@@ -131,7 +131,7 @@ export function Assignments() {
           <Picker tasks={draft.tasks} findings={findings} change={(tasks) => change({ tasks })} />
         </Fragment>
       </section>
-    </DeskPage>
+    </SplitPage>
   );
 }
 
@@ -158,7 +158,7 @@ function AssignmentMenu({ chosen, choose }: MenuProps): ReactNode {
     const stored = byName.get(name);
     if (stored !== undefined || meeting === undefined) return choose(stored ?? blank());
     const planned = assignmentOf(meeting);
-    keepAssignment(planned);
+    storeAssignment(planned);
     return choose(planned);
   };
   return (
@@ -232,7 +232,7 @@ function Predictions({
 }
 
 /** Looks up the results of checking a task, or undefined if it has not been checked yet. */
-type Findings = (task: Task) => readonly Finding[] | undefined;
+type Findings = (task: Task) => readonly SceneFinding[] | undefined;
 
 /** A check can take a minute, and a task's points and block do not change its result. */
 const checksAlike = (one: Task, other: Task): boolean =>
@@ -240,7 +240,7 @@ const checksAlike = (one: Task, other: Task): boolean =>
 
 /** Checks the tasks one at a time in a worker, and rechecks a task when it changes. */
 function useFindings(draft: Assignment): Findings {
-  const [checked, setChecked] = useState<readonly (readonly [Task, readonly Finding[]])[]>([]);
+  const [checked, setChecked] = useState<readonly (readonly [Task, readonly SceneFinding[]])[]>([]);
   const findings: Findings = (task) =>
     hasTestedSeeds(draft, task) ? [] : checked.find(([known]) => checksAlike(known, task))?.[1];
   const next = draft.tasks.find((task) => needsCheck(task) && findings(task) === undefined);
@@ -248,13 +248,13 @@ function useFindings(draft: Assignment): Findings {
   useEffect(() => {
     if (next === undefined) return undefined;
     const starting = startReplays();
-    let isWanted = true;
+    let isCurrent = true;
     void starting
       .then(({ call }) => call.checkTask({ id }, next))
       .catch(() => [{ ok: false, says: t('checking this crashed') }])
-      .then((found) => isWanted && setChecked((known) => [...known, [next, found]]));
+      .then((found) => isCurrent && setChecked((known) => [...known, [next, found]]));
     return () => {
-      isWanted = false;
+      isCurrent = false;
       void starting.then(({ end }) => end());
     };
   }, [id, next]);
@@ -262,7 +262,7 @@ function useFindings(draft: Assignment): Findings {
 }
 
 const needsCheck = (task: Task): boolean =>
-  isOwnTask(task) || (task.kind === 'challenge' && task.seed === 'name');
+  isCustomTask(task) || (task.kind === 'challenge' && task.seed === 'name');
 
 function CheckedHandOut({ assignment, findings }: { assignment: Assignment; findings: Findings }) {
   const checked = assignment.tasks.filter(needsCheck);
@@ -285,14 +285,14 @@ interface PickerProps {
 }
 
 /** All tasks to choose from, custom ones first. A task in `known` replaces the one with the same key. */
-function useOffered(known: readonly Task[]): Task[] {
-  const own = useOwnScenes(({ scenes }) => scenes);
-  const exercises = useOwnExercises();
+function useAvailableTasks(known: readonly Task[]): Task[] {
+  const own = useCustomScenes(({ scenes }) => scenes);
+  const exercises = useCustomExercises();
   const rules = useMemo(
     () => exercises.map(ruleTask).filter((task) => task.own?.file !== null),
     [exercises],
   );
-  const puzzles = useOwnPuzzles();
+  const puzzles = useCustomPuzzles();
   const offered: Task[] = [
     ...own
       .filter((scene) => !lacksSolution(scene) && !hidesAnswers(scene))
@@ -303,14 +303,14 @@ function useOffered(known: readonly Task[]): Task[] {
     ...known,
   ].filter((task) => task.kind !== 'lesson' || questionCount(task.scene) > 0);
   return [...new Map(offered.map((task) => [keyOf(task), task])).values()].toSorted(
-    (a, b) => Number(isOwnTask(b)) - Number(isOwnTask(a)),
+    (a, b) => Number(isCustomTask(b)) - Number(isCustomTask(a)),
   );
 }
 
 /** Whether the task is reloaded from the teacher's library when unchecked. The library may have a newer version. */
 function comesFromLibrary(task: Task): boolean {
-  if (task.kind === 'experiment' || !isOwnTask(task)) return false;
-  return task.kind !== 'puzzle' || ownPuzzleNamed(task.id) !== undefined;
+  if (task.kind === 'experiment' || !isCustomTask(task)) return false;
+  return task.kind !== 'puzzle' || customPuzzleNamed(task.id) !== undefined;
 }
 
 function Picker({ tasks, findings, change }: PickerProps) {
@@ -319,7 +319,7 @@ function Picker({ tasks, findings, change }: PickerProps) {
   const [unchecked, setUnchecked] = useState<readonly Task[]>([]);
   const [filter, setFilter] = useState('');
   const [onlyChecked, setOnlyChecked] = useState(false);
-  const shown = useOffered([...unchecked, ...tasks]).filter(
+  const shown = useAvailableTasks([...unchecked, ...tasks]).filter(
     (task) => isFoundBy(filter, task) && (!onlyChecked || tasks.includes(task)),
   );
   const put = (task: Task, next: Task): void => change(tasks.with(tasks.indexOf(task), next));
@@ -380,12 +380,12 @@ function Picker({ tasks, findings, change }: PickerProps) {
 
 interface ChoicesProps {
   readonly task: Task;
-  readonly found: readonly Finding[] | undefined;
+  readonly found: readonly SceneFinding[] | undefined;
   readonly put: (task: Task) => void;
 }
 
 function Choices({ task, found, put }: ChoicesProps) {
-  const says = found?.map((each) => withStop(capital(each.says)));
+  const says = found?.map((each) => withPeriod(capital(each.says)));
   return (
     <div className="picker-choices">
       <Points task={task} put={put} />

@@ -4,9 +4,9 @@ import type { Source } from '../../../grading/files/collect.ts';
 import { isHidden } from '../../../grading/files/people.ts';
 import { bytesOfFile } from '../../platform/choose-file.ts';
 
-export type Dropped = Source & { readonly file?: File };
+export type DroppedSource = Source & { readonly file?: File };
 
-const sourceOf = (file: File, path: string): Dropped => ({
+const sourceOf = (file: File, path: string): DroppedSource => ({
   file,
   path,
   size: file.size,
@@ -16,7 +16,7 @@ const sourceOf = (file: File, path: string): Dropped => ({
 const byPath = (a: Source, b: Source): number => (a.path < b.path ? -1 : Number(a.path > b.path));
 
 /** Numbers duplicate paths, because files from different folders may have the same name. */
-function apart(sources: readonly Dropped[]): Dropped[] {
+function withUniquePaths(sources: readonly DroppedSource[]): DroppedSource[] {
   const counts = new Map<string, number>();
   return sources.toSorted(byPath).map((source) => {
     const count = (counts.get(source.path) ?? 0) + 1;
@@ -27,25 +27,25 @@ function apart(sources: readonly Dropped[]): Dropped[] {
 }
 
 /** The sources chosen in a file or folder input. */
-export const sourcesOfFiles = (files: Iterable<File>): Dropped[] =>
-  apart(
+export const sourcesOfFiles = (files: Iterable<File>): DroppedSource[] =>
+  withUniquePaths(
     [...files]
       .map((file) => sourceOf(file, file.webkitRelativePath || file.name))
       .filter(({ path }) => !path.split('/').some(isHidden)),
   );
 
 /** Must be called during the event, because the browser clears the transfer afterward. Returns nothing for a text-only drop. */
-export async function sourcesOfDrop({ items }: DataTransfer): Promise<Dropped[]> {
+export async function sourcesOfDrop({ items }: DataTransfer): Promise<DroppedSource[]> {
   const found = [...items].map(async (item) => {
     const entry = item.webkitGetAsEntry();
     const file = item.getAsFile();
-    if (entry?.isDirectory === true) return under(entry);
+    if (entry?.isDirectory === true) return sourcesUnder(entry);
     return file === null ? [] : [sourceOf(file, file.name)];
   });
-  return apart((await Promise.all(found)).flat());
+  return withUniquePaths((await Promise.all(found)).flat());
 }
 
-async function under(entry: FileSystemEntry): Promise<Dropped[]> {
+async function sourcesUnder(entry: FileSystemEntry): Promise<DroppedSource[]> {
   const path = entry.fullPath.replace(/^\//, '');
   try {
     if (entry.isFile) {
@@ -58,7 +58,7 @@ async function under(entry: FileSystemEntry): Promise<Dropped[]> {
       ({ name }) => !isHidden(name),
     );
     if (inside.length === 0) return [{ path: `${path}/`, text: '' }];
-    return (await Promise.all(inside.map(under))).flat();
+    return (await Promise.all(inside.map(sourcesUnder))).flat();
   } catch (error) {
     return [{ path, size: 0, read: () => Promise.reject(error) }];
   }

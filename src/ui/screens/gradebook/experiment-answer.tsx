@@ -2,13 +2,13 @@
 
 import type { ReactNode } from 'react';
 import { experimentChart } from '../../../experiments/chart/experiment-chart.ts';
-import { plottedOf, WHOLE_VIEW } from '../../../experiments/chart/plotted.ts';
+import { plotDataOf, DEFAULT_CHART_VIEW } from '../../../experiments/chart/plot-data.ts';
 import type { ExperimentTask } from '../../../grading/experiment-task.ts';
-import { givenIn, guessWords } from '../../../grading/experiment-work.ts';
-import { questionOf } from '../../../grading/marks.ts';
+import { responseIn, guessWords } from '../../../grading/experiment-work.ts';
+import { questionOf } from '../../../grading/work-grader.ts';
 import type { ExperimentWork } from '../../../grading/work.ts';
 import { t } from '../../../language/translate.ts';
-import { ChartRoom, Drawn } from '../experiments/frame/drawn.tsx';
+import { ChartViewport, ChartSvg } from '../experiments/frame/chart-svg.tsx';
 import { LessonAnswers } from './lesson-answers.tsx';
 
 interface Props {
@@ -18,8 +18,8 @@ interface Props {
 
 export function ExperimentAnswer({ task, work }: Props): ReactNode {
   const { experiment } = task;
-  const { guess } = givenIn(experiment, work);
-  const plotted = plottedOf(experiment, [], { ...WHOLE_VIEW, series: 0, guess });
+  const { guess } = responseIn(experiment, work);
+  const plotted = plotDataOf(experiment, [], { ...DEFAULT_CHART_VIEW, series: 0, guess });
   const answers = work.answer === null ? {} : { [task.id]: work.answer };
   return (
     <>
@@ -30,9 +30,9 @@ export function ExperimentAnswer({ task, work }: Props): ReactNode {
         {guessWords(experiment, work.guess) || t('An answer counts only after a guess.')}
       </p>
       {guess !== null && (
-        <ChartRoom>
-          {(size) => <Drawn drawing={experimentChart(plotted, size)} aria-hidden />}
-        </ChartRoom>
+        <ChartViewport>
+          {(size) => <ChartSvg drawing={experimentChart(plotted, size)} aria-hidden />}
+        </ChartViewport>
       )}
     </>
   );

@@ -3,29 +3,41 @@
 
 import { t } from '../../../language/translate.ts';
 import { keyOf } from '../../../grading/assignment.ts';
-import { concernNote, concernWords } from '../../../grading/concern.ts';
+import { rowNoteWords, reviewWords } from '../../../grading/review-notes.ts';
 import { noteWords } from '../../../grading/diagnosis-words.ts';
-import { locationWords } from '../../../grading/files/place.ts';
-import { scoreIn, type Cell, type Gradebook, type Row } from '../../../grading/gradebook.ts';
-import { questionOf, wordedQuestions } from '../../../grading/marks.ts';
+import { locationWords } from '../../../grading/files/location.ts';
+import {
+  scoreIn,
+  type GradeCell,
+  type Gradebook,
+  type GradeRow,
+} from '../../../grading/gradebook.ts';
+import { questionOf, wordedQuestions } from '../../../grading/work-grader.ts';
 import { puzzleTally } from '../../../grading/puzzle-tally.ts';
 import { cellWords } from '../../../grading/tables.ts';
 import { tallyOf } from '../../../grading/tally.ts';
-import { taskTitle } from '../../../grading/own-rule.ts';
+import { taskTitle } from '../../../grading/custom-rule.ts';
 import { Button } from '../../components/button.tsx';
-import { Window } from '../../components/window.tsx';
+import { Modal } from '../../components/modal.tsx';
 import { AnswerChart } from './answer-chart.tsx';
 import { ExperimentAnswer } from './experiment-answer.tsx';
 import { decide, useBusy, useGradebook } from './gradebook-store.ts';
 import { LessonAnswers } from './lesson-answers.tsx';
 import { MarkButton } from './marks-table.tsx';
-import { canReplay, replay, show, useOpened, type Opened, type TalliedTask } from './open-cell.ts';
+import {
+  canReplay,
+  replayCell,
+  showDialog,
+  useGradeDialog,
+  type GradeDialog,
+  type TalliedTask,
+} from './open-cell.ts';
 import { PlatformForm } from './platform-table.tsx';
 import { FixesChart, HalvesChart } from './puzzle-charts.tsx';
 import { PuzzleHalves } from './puzzle-halves.tsx';
 import { RosterForm } from './roster-form.tsx';
 
-function titleOf(book: Gradebook, opened: Opened): string {
+function titleOf(book: Gradebook, opened: GradeDialog): string {
   if (opened.kind === 'roster') return t('Who is in your class?');
   if (opened.kind === 'platform') return t('Save for my platform');
   if (opened.kind === 'class')
@@ -36,20 +48,20 @@ function titleOf(book: Gradebook, opened: Opened): string {
 }
 
 export function GradebookDialog({ book }: { book: Gradebook }) {
-  const { opened } = useOpened();
+  const { opened } = useGradeDialog();
   return (
-    <Window
+    <Modal
       className="book-dialog"
       title={opened === null ? '' : titleOf(book, opened)}
       open={opened !== null}
-      onClose={() => show(null)}
+      onClose={() => showDialog(null)}
     >
       {opened !== null && <Content book={book} opened={opened} />}
-    </Window>
+    </Modal>
   );
 }
 
-function Content({ book, opened }: { book: Gradebook; opened: Opened }) {
+function Content({ book, opened }: { book: Gradebook; opened: GradeDialog }) {
   const isBusy = useBusy();
   if (opened.kind === 'roster') return <RosterForm />;
   if (opened.kind === 'cell') return <OneCell book={book} cell={opened.cell} />;
@@ -63,7 +75,7 @@ function Content({ book, opened }: { book: Gradebook; opened: Opened }) {
   return <Student book={book} row={row ?? opened.row} />;
 }
 
-function Student({ book, row }: { book: Gradebook; row: Row }) {
+function Student({ book, row }: { book: Gradebook; row: GradeRow }) {
   return (
     <div className="marks-list">
       <p>{t('Score: {score}%', { score: scoreIn(row) })}</p>
@@ -74,34 +86,34 @@ function Student({ book, row }: { book: Gradebook; row: Row }) {
       ))}
       {row.concerns.map((concern, i) => (
         <p key={i} className="desk-note">
-          {concernNote(concern, book.short)}
+          {rowNoteWords(concern, book.short)}
         </p>
       ))}
       {row.entries.map((entry, i) => (
         <p key={i} className="desk-note">
           {t('From {location}', { location: locationWords(entry) })}
-          <TakeBack decision={book.decidedBy.get(entry)} />
+          <UndoPick decision={book.decidedBy.get(entry)} />
         </p>
       ))}
     </div>
   );
 }
 
-function TakeBack({ decision }: { decision: string | undefined }) {
+function UndoPick({ decision }: { decision: string | undefined }) {
   if (decision === undefined) return null;
-  const takeBack = () => {
+  const undo = () => {
     decide(decision, null);
     // Close the dialog, which would cover the hand-in that is now unassigned again.
-    show(null);
+    showDialog(null);
   };
   return (
-    <Button look="small" onClick={takeBack}>
+    <Button look="small" onClick={undo}>
       {t('Undo my pick')}
     </Button>
   );
 }
 
-function OneCell({ book: { short }, cell }: { book: Gradebook; cell: Cell }) {
+function OneCell({ book: { short }, cell }: { book: Gradebook; cell: GradeCell }) {
   const questions = useGradebook((state) => state.questions.get(cell.task.id));
   const { best, look } = cell;
   const work = best?.entry.work?.tasks[keyOf(cell.task)];
@@ -111,7 +123,7 @@ function OneCell({ book: { short }, cell }: { book: Gradebook; cell: Cell }) {
     <>
       <p>
         <strong>{t('{text}.', { text: cellWords(cell, short) })}</strong>{' '}
-        {look?.kind === 'same-run' && concernWords(look.concern, short).text}{' '}
+        {look?.kind === 'same-run' && reviewWords(look.concern, short).text}{' '}
         {best && !hasDetails && noteWords(best.diagnosis)}
       </p>
       {cell.task.kind === 'experiment' && work?.kind === 'experiment' && (
@@ -141,7 +153,7 @@ function OneCell({ book: { short }, cell }: { book: Gradebook; cell: Cell }) {
       )}
       {canReplay(cell) && (
         <div className="dialog-actions">
-          <Button look="primary" icon="play" onClick={() => replay(cell)}>
+          <Button look="primary" icon="play" onClick={() => replayCell(cell)}>
             {t('Open the run')}
           </Button>
         </div>

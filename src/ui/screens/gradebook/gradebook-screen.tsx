@@ -5,15 +5,15 @@ import { useLayoutEffect, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { capital, counted, listed } from '../../../projections/state/format.ts';
 import { assignmentTitle, fileNameOf } from '../../../grading/assignment.ts';
-import { concernWords, someOf } from '../../../grading/concern.ts';
+import { reviewWords, shortList } from '../../../grading/review-notes.ts';
 import { noteWords } from '../../../grading/diagnosis-words.ts';
-import { stateOf } from '../../../grading/diagnosis.ts';
-import { locationWords } from '../../../grading/files/place.ts';
+import { gradeStatusOf } from '../../../grading/diagnosis.ts';
+import { locationWords } from '../../../grading/files/location.ts';
 import {
   solvedIn,
   type Gradebook as Book,
-  type Look,
-  type Row,
+  type ReviewItem,
+  type GradeRow,
 } from '../../../grading/gradebook.ts';
 import { listSpreadsheet } from '../../../grading/hand-in-list.ts';
 import { rosterSeparator } from '../../../grading/roster.ts';
@@ -24,23 +24,23 @@ import { Select } from '../../components/fields.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { showNotice } from '../../platform/notices.ts';
-import { useOwnScenes } from '../../state/library/own-scenes.ts';
-import { offerFile } from '../../actions/say-done.ts';
-import { presentReview } from '../../actions/lesson/talk-slides.ts';
-import { DeskPage, TeachBar } from '../bars/desk-page.tsx';
+import { useCustomScenes } from '../../state/library/custom-scenes.ts';
+import { download } from '../../actions/report-and-save.ts';
+import { presentReview } from '../../actions/lesson/presentation-slides.ts';
+import { SplitPage, TeachBar } from '../bars/split-page.tsx';
 import { GradebookDialog } from './gradebook-dialogs.tsx';
 import {
-  adoptCarried,
+  adoptEmbeddedAssignment,
   decide,
   singleChallenges,
   useBusy,
   useEntries,
   useGradebook,
 } from './gradebook-store.ts';
-import { HandInList } from './hand-in-list.tsx';
+import { HandInList } from './hand-in-table.tsx';
 import { CheckProgress, Inbox } from './inbox.tsx';
 import { Legend, MarksTable } from './marks-table.tsx';
-import { canReplay, replay, show } from './open-cell.ts';
+import { canReplay, replayCell, showDialog } from './open-cell.ts';
 import { useBook, useRoster } from './use-book.ts';
 import { SINGLE, WhatToGrade } from './what-to-grade.tsx';
 import { PlatformButton } from './platform-table.tsx';
@@ -48,29 +48,29 @@ import { GuessedNames } from './roster-form.tsx';
 
 export function Gradebook({ wantsSingle = false }: { wantsSingle?: boolean }) {
   const chosen = useGradebook((state) => (wantsSingle ? null : state.assignment));
-  const ownScenes = useOwnScenes(({ scenes }) => scenes);
+  const ownScenes = useCustomScenes(({ scenes }) => scenes);
   const assignment = chosen ?? singleChallenges(ownScenes);
   const isBusy = useBusy();
   const entries = useEntries(assignment);
   const { phone } = useScreenKind();
-  useLayoutEffect(adoptCarried, []);
+  useLayoutEffect(adoptEmbeddedAssignment, []);
   const people = useRoster();
   const book = useBook(assignment, chosen && people);
   return (
-    <DeskPage
+    <SplitPage
       bar={<TeachBar page="gradebook" />}
       label={t('What needs a look')}
       words={
         <>
           <WhatToGrade chosen={chosen?.id ?? SINGLE} entries={entries} />
           {chosen !== null && (
-            <Words
+            <AssignmentSummary
               book={book}
               students={people.length > 0 ? book.rows.length : 0}
               isBusy={isBusy}
             />
           )}
-          {chosen === null && !isBusy && <SingleWords book={book} />}
+          {chosen === null && !isBusy && <ChallengesSummary book={book} />}
           {isBusy && <h1 className="lesson-head">{t('Loom is checking the hand-ins.')}</h1>}
           {isBusy && <CheckProgress />}
           <Inbox />
@@ -83,19 +83,21 @@ export function Gradebook({ wantsSingle = false }: { wantsSingle?: boolean }) {
         <section className="desk-sheet book" aria-label={t('Students by tasks')}>
           {!isBusy && <Legend book={book} />}
           <MarksTable book={book} phone={phone} />
-          <Waiting book={book} />
+          <UnmatchedList book={book} />
         </section>
       )}
       <GradebookDialog book={book} />
-    </DeskPage>
+    </SplitPage>
   );
 }
 
-function SingleWords({ book }: { book: Book }) {
+function ChallengesSummary({ book }: { book: Book }) {
   const hasAssignment = useGradebook(({ assignment }) => assignment !== null);
   const count = book.outcomes.length;
-  const solved = book.outcomes.filter(({ diagnosis }) => stateOf(diagnosis) === 'solved').length;
-  const save = () => offerFile(listSpreadsheet(book), 'hand-ins.csv', 'text/csv');
+  const solved = book.outcomes.filter(
+    ({ diagnosis }) => gradeStatusOf(diagnosis) === 'solved',
+  ).length;
+  const save = () => download(listSpreadsheet(book), 'hand-ins.csv', 'text/csv');
   return (
     <>
       <h1 className="lesson-head" aria-live="polite">
@@ -120,8 +122,16 @@ function SingleWords({ book }: { book: Book }) {
   );
 }
 
-function Words({ book, students, isBusy }: { book: Book; students: number; isBusy: boolean }) {
-  const isAsked = useGradebook(({ roster }) => roster !== null);
+function AssignmentSummary({
+  book,
+  students,
+  isBusy,
+}: {
+  book: Book;
+  students: number;
+  isBusy: boolean;
+}) {
+  const hasRoster = useGradebook(({ roster }) => roster !== null);
   const count = handInCount(book);
   const title = assignmentTitle(book.assignment);
   return (
@@ -133,27 +143,27 @@ function Words({ book, students, isBusy }: { book: Book; students: number; isBus
         <Button
           look="link"
           aria-label={t('Change the roster')}
-          onClick={() => show({ kind: 'roster' })}
+          onClick={() => showDialog({ kind: 'roster' })}
         >
           {t('Change')}
         </Button>
       </p>
       <GuessedNames />
-      {!isBusy && count > 0 && <Checked book={book} count={count} />}
+      {!isBusy && count > 0 && <CheckResults book={book} count={count} />}
       {!isBusy && count === 0 && (
         <>
           <h1 className="lesson-head">
-            {isAsked ? t('Add the hand-ins.') : t('Who is in your class?')}
+            {hasRoster ? t('Add the hand-ins.') : t('Who is in your class?')}
           </h1>
           <p className="lesson-say">
-            {isAsked
+            {hasRoster
               ? t('Loom checks them against “{title}”', { title })
               : t('With a roster, Loom also shows who is missing from “{title}”', { title })}
             <br />
             {t('Nothing leaves this browser.')}
           </p>
-          {!isAsked && (
-            <BigButton isPrimary onClick={() => show({ kind: 'roster' })}>
+          {!hasRoster && (
+            <BigButton isPrimary onClick={() => showDialog({ kind: 'roster' })}>
               {t('Add the roster')}
             </BigButton>
           )}
@@ -171,10 +181,10 @@ const ReviewButton = ({ book }: { book: Book }): ReactNode => (
 );
 
 /** The list scrolls with the column, so more items would push the buttons below it out of view. */
-const LOOKS_AT_ONCE = 4;
+const VISIBLE_ITEMS_MAX = 4;
 
-function Checked({ book, count }: { book: Book; count: number }) {
-  const [isWhole, setWhole] = useState(false);
+function CheckResults({ book, count }: { book: Book; count: number }) {
+  const [showsAll, setShowsAll] = useState(false);
   const { looks, short } = book;
   const missing = withoutHandIn(book);
   const same = looks.find(({ kind }) => kind === 'same-run');
@@ -194,32 +204,32 @@ function Checked({ book, count }: { book: Book; count: number }) {
         <br />
         {missing.length > 0 &&
           t('{names} {count, plural, one {hasn’t} other {haven’t}} handed in anything.', {
-            names: someOf(missing.map(short)),
+            names: shortList(missing.map(short)),
             count: missing.length,
           })}
       </p>
       {looks.length > 0 && (
         <ol className="looks">
-          {looks.slice(0, isWhole ? undefined : LOOKS_AT_ONCE).map((look) => (
+          {looks.slice(0, showsAll ? undefined : VISIBLE_ITEMS_MAX).map((look) => (
             <li key={look.number}>
-              <button type="button" onClick={() => openLook(look)}>
+              <button type="button" onClick={() => openReviewItem(look)}>
                 <i className="look-number">{look.number}</i>
                 <span>
-                  <strong>{concernWords(look.concern, short).title}</strong>{' '}
-                  {concernWords(look.concern, short).text}
+                  <strong>{reviewWords(look.concern, short).title}</strong>{' '}
+                  {reviewWords(look.concern, short).text}
                 </span>
               </button>
             </li>
           ))}
         </ol>
       )}
-      {!isWhole && looks.length > LOOKS_AT_ONCE && (
-        <Button look="link" onClick={() => setWhole(true)}>
+      {!showsAll && looks.length > VISIBLE_ITEMS_MAX && (
+        <Button look="link" onClick={() => setShowsAll(true)}>
           {t('Show all {count}', { count: looks.length })}
         </Button>
       )}
       {same !== undefined && sameCell !== undefined && canReplay(sameCell) && (
-        <BigButton isPrimary icon="play" onClick={() => replay(sameCell)}>
+        <BigButton isPrimary icon="play" onClick={() => replayCell(sameCell)}>
           {same.rows.length === 2
             ? t('Open {names}’s run', { names: listed(same.rows.map(({ name }) => short(name))) })
             : t('Open their run')}
@@ -247,42 +257,42 @@ function saveTable(book: Book): void {
     });
   const { roster, layout } = useGradebook.getState();
   const separator = rosterSeparator(roster ?? '', layout);
-  offerFile(gradebookCsv(book, separator), `${fileNameOf(book.assignment)}.csv`, 'text/csv');
+  download(gradebookCsv(book, separator), `${fileNameOf(book.assignment)}.csv`, 'text/csv');
 }
 
-function openLook({ kind, number, rows: [row], cells: [cell] }: Look): void {
+function openReviewItem({ kind, number, rows: [row], cells: [cell] }: ReviewItem): void {
   if (kind === 'unknown')
     // Untranslated: This is a selector.
     document.querySelector<HTMLElement>(`#look-${number} :is(button, select)`)?.focus();
-  else if (kind === 'summary') show({ kind: 'roster' });
+  else if (kind === 'summary') showDialog({ kind: 'roster' });
   else if (row !== undefined)
-    show(kind === 'same-run' && cell ? { kind: 'cell', row, cell } : { kind: 'row', row });
+    showDialog(kind === 'same-run' && cell ? { kind: 'cell', row, cell } : { kind: 'row', row });
 }
 
 /** Limited because each entry has a dropdown of the whole class. */
-const WAITING_AT_ONCE = 20;
+const UNMATCHED_MAX = 20;
 
-function Waiting({ book }: { book: Book }) {
+function UnmatchedList({ book }: { book: Book }) {
   const looks = book.looks.filter(({ kind }) => kind === 'unknown');
   if (looks.length === 0) return null;
   return (
     <ul className="waiting" aria-label={t('Not on the roster')}>
       {looks
-        .slice(0, WAITING_AT_ONCE)
+        .slice(0, UNMATCHED_MAX)
         .map(
           ({ number, rows: [row] }) =>
-            row && <Unknown key={row.unknown?.key} book={book} row={row} number={number} />,
+            row && <UnmatchedItem key={row.unknown?.key} book={book} row={row} number={number} />,
         )}
-      {looks.length > WAITING_AT_ONCE && (
+      {looks.length > UNMATCHED_MAX && (
         <li>
-          {t('{count} more appear as you settle these.', { count: looks.length - WAITING_AT_ONCE })}
+          {t('{count} more appear as you settle these.', { count: looks.length - UNMATCHED_MAX })}
         </li>
       )}
     </ul>
   );
 }
 
-function whyWaiting({ name, unknown }: Row, files: string): ReactNode {
+function unmatchedReason({ name, unknown }: GradeRow, files: string): ReactNode {
   if (unknown?.isStray === true)
     return t('{text}.', { text: t('{file} cannot be graded', { file: files }) });
   return unknown?.namesakes.length === 0
@@ -293,12 +303,12 @@ function whyWaiting({ name, unknown }: Row, files: string): ReactNode {
 /** Any other students with the same name can be picked from the dropdown. */
 const BUTTONS_MAX = 3;
 
-function Unknown({ book, row, number }: { book: Book; row: Row; number: number }) {
+function UnmatchedItem({ book, row, number }: { book: Book; row: GradeRow; number: number }) {
   const { key = '', suggestion = null, namesakes = [], isStray = false } = row.unknown ?? {};
-  const files = someOf(row.entries.map(locationWords));
+  const files = shortList(row.entries.map(locationWords));
   const likely = suggestion === null ? namesakes.slice(0, BUTTONS_MAX) : [suggestion];
   const problem = row.entries.find((entry) => entry.problem !== null)?.problem;
-  const give = (student: string) => {
+  const assign = (student: string) => {
     decide(key, book.roster.handleOf(student));
     const actions = [{ label: t('Undo'), run: () => decide(key, null) }];
     showNotice({
@@ -318,7 +328,7 @@ function Unknown({ book, row, number }: { book: Book; row: Row; number: number }
     <li id={`look-${number}`}>
       <i className="look-number">{number}</i>
       <p>
-        <strong>{whyWaiting(row, files)}</strong>{' '}
+        <strong>{unmatchedReason(row, files)}</strong>{' '}
         {problem
           ? noteWords(problem)
           : t('This student solved {solved} of {count, plural, one {# task} other {# tasks}}.', {
@@ -328,7 +338,7 @@ function Unknown({ book, row, number }: { book: Book; row: Row; number: number }
         {!isStray && t('It came from {files}.', { files })}
       </p>
       {likely.map((student) => (
-        <Button key={student} onClick={() => give(student)}>
+        <Button key={student} onClick={() => assign(student)}>
           {t('This is {student}', { student: book.roster.labelOf(student) })}
         </Button>
       ))}
@@ -341,9 +351,9 @@ function Unknown({ book, row, number }: { book: Book; row: Row; number: number }
           isStray ? t('Who sent {file}?', { file: files }) : t('Who is {name}?', { name: row.name })
         }
         value=""
-        onChange={give}
+        onChange={assign}
       />
-      <Button look="plain" onClick={() => show({ kind: 'row', row })}>
+      <Button look="plain" onClick={() => showDialog({ kind: 'row', row })}>
         {t('Open')}
       </Button>
     </li>

@@ -4,36 +4,36 @@
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import { shallow } from 'zustand/shallow';
-import { ClassCheck, type Checked } from '../../../browser/page/class-check.ts';
+import { ClassCheck, type ClassCheckState } from '../../../browser/page/class-check.ts';
 import { assignmentOfChallenges, type Assignment } from '../../../grading/assignment.ts';
 import type { Decisions } from '../../../grading/attribution.ts';
-import type { Entry } from '../../../grading/entry.ts';
+import type { GradeEntry } from '../../../grading/entry.ts';
 import { collect, type Submission } from '../../../grading/files/collect.ts';
-import type { Layout } from '../../../grading/roster.ts';
+import type { RosterLayout } from '../../../grading/roster.ts';
 import { readWorkBody, WORK_MARK } from '../../../grading/work.ts';
 import { t } from '../../../language/translate.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
 import { otherRevisions } from '../../../lessons/plan-copies.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
-import { noRoomWords, recall, remember } from '../../platform/memory.ts';
+import { storageFullWords, readLocal, writeLocal } from '../../platform/web-storage.ts';
 import { offerUndo, showNotice } from '../../platform/notices.ts';
 import { builtInChallenges } from '../../state/library/known-scenes.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
 import {
   assignmentNamed,
   carriedAssignment,
-  keepAssignment,
-  keptRevision,
+  storeAssignment,
+  storedRevision,
   useAssignments,
 } from './assignments-store.ts';
-import type { Dropped } from './dropped-files.ts';
+import type { DroppedSource } from './dropped-files.ts';
 import { withoutAssignment, withoutChallenge } from './teachers-files.ts';
 
-interface GradebookState extends Checked {
+interface GradebookState extends ClassCheckState {
   readonly assignment: Assignment | null;
   /** The roster as pasted, or null if none was entered yet. If it is empty, the class is everyone who hands in. */
   readonly roster: string | null;
-  readonly layout: Layout;
+  readonly layout: RosterLayout;
   /** The heading of the column that the teacher chose for the grades, by assignment id. */
   readonly gradeHeadings: ReadonlyMap<string, string>;
   readonly decisions: Decisions;
@@ -45,7 +45,7 @@ interface GradebookState extends Checked {
   readonly pastes: number;
 }
 
-const UNCHECKED: Checked = { entries: [], progress: null, questions: new Map() };
+const UNCHECKED: ClassCheckState = { entries: [], progress: null, questions: new Map() };
 
 const KEY = 'gradebook';
 
@@ -59,7 +59,7 @@ function stored(): Pick<
   'assignment' | 'roster' | 'layout' | 'gradeHeadings' | 'decisions'
 > {
   const { assignment, roster, nameColumns, hasHeader, gradeHeadings, decisions } =
-    recall('localStorage', KEY) ?? {};
+    readLocal('localStorage', KEY) ?? {};
   return {
     assignment: assignmentNamed(String(assignment)) ?? useAssignments.getState().all.at(-1) ?? null,
     roster: typeof roster === 'string' ? roster : null,
@@ -95,14 +95,14 @@ function store(change: Partial<GradebookState>): void {
     gradeHeadings: [...gradeHeadings],
     decisions: [...decisions],
   };
-  if (!remember('localStorage', KEY, data))
+  if (!writeLocal('localStorage', KEY, data))
     showNotice({
       topic: 'lesson',
-      text: t('The roster is not stored. {reason}', { reason: noRoomWords() }),
+      text: t('The roster is not stored. {reason}', { reason: storageFullWords() }),
     });
 }
 
-export const setRoster = (roster: string, layout: Layout): void => store({ roster, layout });
+export const setRoster = (roster: string, layout: RosterLayout): void => store({ roster, layout });
 
 export const setGradeHeading = ({ id }: Assignment, heading: string): void =>
   store({ gradeHeadings: new Map(useGradebook.getState().gradeHeadings).set(id, heading) });
@@ -122,14 +122,14 @@ export function chooseAssignment(id: string): void {
 
 /** Switches the gradebook to this assignment, and stores it unless the teacher has a copy of that revision. */
 export function adoptAssignment(assignment: Assignment): void {
-  if (keptRevision(assignment) === undefined) keepAssignment(assignment);
+  if (storedRevision(assignment) === undefined) storeAssignment(assignment);
   chooseAssignment(assignment.id);
 }
 
 /** Selects the assignment embedded in a class file, unless this browser already has the teacher's version. */
-export function adoptCarried(): void {
+export function adoptEmbeddedAssignment(): void {
   const read = carriedAssignment();
-  if (read?.ok && keptRevision(read.assignment) === undefined) adoptAssignment(read.assignment);
+  if (read?.ok && storedRevision(read.assignment) === undefined) adoptAssignment(read.assignment);
 }
 
 useAssignments.subscribe(({ all, earlier }, before) => {
@@ -160,7 +160,7 @@ export function singleChallenges(ownScenes: readonly Scene[]): Assignment {
 function checkAgainst(assignment: Assignment | null): void {
   const { check: before, submissions } = useGradebook.getState();
   before?.stop();
-  const report = (change: Partial<Checked>) => useGradebook.setState(change);
+  const report = (change: Partial<ClassCheckState>) => useGradebook.setState(change);
   const { earlier } = useAssignments.getState();
   const check =
     assignment && new ClassCheck(assignment, LIBRARY, report, otherRevisions(assignment, earlier));
@@ -169,7 +169,7 @@ function checkAgainst(assignment: Assignment | null): void {
 }
 
 /** The submissions checked against this assignment so far. The list grows as checking continues. */
-export function useEntries(assignment: Assignment): readonly Entry[] {
+export function useEntries(assignment: Assignment): readonly GradeEntry[] {
   useEffect(() => {
     if (useGradebook.getState().check?.assignment !== assignment) checkAgainst(assignment);
   }, [assignment]);
@@ -182,10 +182,10 @@ export function useEntries(assignment: Assignment): readonly Entry[] {
 const identityOf = ({ path, place, payload }: Submission): string =>
   JSON.stringify([path, place, payload]);
 
-function addSubmissions(given: readonly Submission[]): void {
+function addSubmissions(incoming: readonly Submission[]): void {
   const { submissions, check, assignment } = useGradebook.getState();
   // An assignment embeds its challenges, so challenge files matter only when grading single challenges.
-  const added = check?.assignment === assignment ? given : given.flatMap(withoutChallenge);
+  const added = check?.assignment === assignment ? incoming : incoming.flatMap(withoutChallenge);
   const known = new Set(submissions.map(identityOf));
   const fresh = added.filter((submission) => !known.has(identityOf(submission)));
   useGradebook.setState({ submissions: [...submissions, ...fresh] });
@@ -200,7 +200,7 @@ function addSubmissions(given: readonly Submission[]): void {
 }
 
 export async function addSources(
-  sources: readonly Dropped[] | Promise<readonly Dropped[]>,
+  sources: readonly DroppedSource[] | Promise<readonly DroppedSource[]>,
 ): Promise<void> {
   useGradebook.setState(({ reading }) => ({ reading: reading + 1 }));
   try {

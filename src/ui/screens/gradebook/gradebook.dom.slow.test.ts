@@ -7,7 +7,7 @@ import { openPage, PHONE, reload } from '../../../testing/dom/open-page.ts';
 import { assignmentWith, linkOf } from '../../../testing/fixtures/class.ts';
 import {
   addFiles,
-  desk,
+  teacherOptions,
   handIns,
   outageWork,
   parameter,
@@ -15,7 +15,7 @@ import {
   quizWork,
   savedBy,
   WEEK,
-} from '../../../testing/dom/teachers-desk.ts';
+} from '../../../testing/dom/teacher-fixtures.ts';
 import { handInFile } from '../../../testing/fixtures/workshop-class.ts';
 
 const ADDRESS = '?teachers=gradebook&storage=memory';
@@ -23,7 +23,7 @@ const ROSTER = 'Ann Lee\nBo Kim\nCy Diaz';
 const FILES = await handIns();
 
 async function graded(roster = ROSTER, files: Record<string, string> = FILES): Promise<DomPage> {
-  const page = await openPage(ADDRESS, desk([WEEK], roster));
+  const page = await openPage(ADDRESS, teacherOptions([WEEK], roster));
   await addFiles(page, files);
   return page;
 }
@@ -194,7 +194,7 @@ test('a platform’s table gets scaled grades in the chosen column, and keeps ot
 test('the gradebook points to hand-ins for another assignment or a single challenge', async () => {
   const other = assignmentWith([{ lesson: QUIZ }], { id: 'week-2', title: 'Week 2' });
   const run = { ...(await outageWork('kill s1', 'kill s2'))['challenge:outage'], hints: 3 };
-  const page = await openPage(ADDRESS, desk([other, WEEK]));
+  const page = await openPage(ADDRESS, teacherOptions([other, WEEK]));
   await addFiles(page, { 'b.json': FILES['b.json'], 'c.json': handInFile(WEEK, 'Cy Diaz', {}) });
   await page.fill('Links', writeHandIn({ ...run, challenge: 'outage', by: 'Di Wu' }));
   await page.click('Check');
@@ -217,7 +217,7 @@ test('the gradebook points to hand-ins for another assignment or a single challe
 
 test('each revision gets its own table, and is graded by its own tasks', async () => {
   const revised = assignmentWith([{ lesson: QUIZ }], { revision: 2 });
-  const page = await openPage(ADDRESS, desk([WEEK, revised]));
+  const page = await openPage(ADDRESS, teacherOptions([WEEK, revised]));
   const work = quizWork({ kill: 'no' });
   await page.dropFiles({
     'a.json': handInFile(WEEK, 'Ann Lee', work),

@@ -7,9 +7,9 @@ import { fileNameOf, type Assignment } from '../../../grading/assignment.ts';
 import { classContent } from '../../../grading/class-file.ts';
 import { scormPackage } from '../../../grading/scorm.ts';
 import { paragraph, t } from '../../../language/translate.ts';
-import { isOwnTask } from '../../../lessons/tasks.ts';
+import { isCustomTask } from '../../../lessons/tasks.ts';
 import { packingFailure } from '../../actions/save-for-class.ts';
-import { offerFile } from '../../actions/say-done.ts';
+import { download } from '../../actions/report-and-save.ts';
 import { BigButton } from '../../components/big-button.tsx';
 import { CopyField } from '../../components/fields.tsx';
 import { LinkAdvice } from '../../panels/share/link-advice.tsx';
@@ -28,15 +28,15 @@ interface Props {
 
 const secrecyWords = ({ tasks }: Assignment): string =>
   paragraph([
-    tasks.every(isOwnTask)
+    tasks.every(isCustomTask)
       ? null
       : t(
           'Students can look up the answers to built-in tasks in any copy of Loom. For an exam, write your own.',
         ),
-    tasks.some(isOwnTask)
+    tasks.some(isCustomTask)
       ? t('The file and the link leave out the solutions of your own tasks.')
       : null,
-    tasks.some((task) => task.kind === 'rule' && isOwnTask(task))
+    tasks.some((task) => task.kind === 'rule' && isCustomTask(task))
       ? t('A determined student can work out your own exercise’s rule from the file or the link.')
       : null,
     tasks.some((task) => task.kind === 'puzzle' && task.isOwn)
@@ -45,7 +45,7 @@ const secrecyWords = ({ tasks }: Assignment): string =>
   ]);
 
 export function HandOut({ assignment }: Props): ReactNode {
-  const { said, save } = useClassFile();
+  const { said: message, save } = useClassFile();
   const grade = (): void => {
     chooseAssignment(assignment.id);
     navigate({ screen: 'teachers', page: 'gradebook' });
@@ -60,7 +60,7 @@ export function HandOut({ assignment }: Props): ReactNode {
         {t('Save for my class')}
       </BigButton>
       <p className="desk-note" role="status">
-        {said || t('One file with Loom and the tasks. It needs no server.')}
+        {message || t('One file with Loom and the tasks. It needs no server.')}
       </p>
       <p className="desk-note">{secrecyWords(assignment)}</p>
       <div className="teach-line">
@@ -76,31 +76,31 @@ export function HandOut({ assignment }: Props): ReactNode {
           'Keep your file to yourself. It has the whole assignment, for grading in another browser.',
         )}
       </p>
-      <OtherWays assignment={assignment} />
+      <LinkAndScormOptions assignment={assignment} />
     </>
   );
 }
 
-function OtherWays({ assignment }: Props): ReactNode {
+function LinkAndScormOptions({ assignment }: Props): ReactNode {
   usePublicAddress();
-  const [said, setSaid] = useState('');
+  const [message, setMessage] = useState('');
   const [wasAsked, setAsked] = useState(false);
   const made = writeAssignmentLink(assignment);
   const address = made.ok ? addressOf(made.fragment) : '';
   const copyLink = async (): Promise<void> => {
     setAsked(true);
-    if (!made.ok || linksLeadNowhere()) return setSaid(made.ok ? '' : made.reason);
+    if (!made.ok || linksLeadNowhere()) return setMessage(made.ok ? '' : made.reason);
     const link = { text: address, title: t('Link for the class'), link: {} };
-    return setSaid((await copy({ ...link, feedback: 'caller-warns' })) ? t('Copied.') : '');
+    return setMessage((await copy({ ...link, feedback: 'caller-warns' })) ? t('Copied.') : '');
   };
   const pack = async (): Promise<void> => {
-    setSaid(t('Packing the page.'));
+    setMessage(t('Packing the page.'));
     try {
       const zip = await scormPackage(assignment, readOwnFile);
-      offerFile(zip as Uint8Array<ArrayBuffer>, `${fileNameOf(assignment)}.zip`, 'application/zip');
-      setSaid(t('Saved. Upload it to your course as a SCORM package.'));
+      download(zip as Uint8Array<ArrayBuffer>, `${fileNameOf(assignment)}.zip`, 'application/zip');
+      setMessage(t('Saved. Upload it to your course as a SCORM package.'));
     } catch (error) {
-      setSaid(packingFailure(error));
+      setMessage(packingFailure(error));
     }
   };
   return (
@@ -114,7 +114,7 @@ function OtherWays({ assignment }: Props): ReactNode {
         </Button>
       </div>
       <p className="desk-note" role="status">
-        {said}
+        {message}
       </p>
       {made.ok && !linksLeadNowhere() && (
         <CopyField label={t('Link for the class')} text={address} />

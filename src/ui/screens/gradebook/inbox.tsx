@@ -5,7 +5,7 @@ import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { sourcesOfDrop, sourcesOfFiles } from './dropped-files.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
-import { forgetReview } from './kept-review.ts';
+import { forgetReview } from './review-cache.ts';
 import { addPaste, addSources, clearHandIns, useGradebook } from './gradebook-store.ts';
 
 function addText(text: string): void {

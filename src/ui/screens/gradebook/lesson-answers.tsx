@@ -1,19 +1,19 @@
 // Shows one student's answers to a lesson's questions next to the correct answers.
 
 import type { AnswerKey } from '../../../grading/lesson-revision.ts';
-import type { Question } from '../../../grading/marks.ts';
+import type { WordedQuestion } from '../../../grading/work-grader.ts';
 import type { LessonWork } from '../../../grading/work.ts';
 import { t } from '../../../language/translate.ts';
 
 interface Props {
   readonly answers: LessonWork['answers'];
   /** The questions in the current version of the lesson. */
-  readonly questions: readonly Question[];
+  readonly questions: readonly WordedQuestion[];
   readonly earlier: AnswerKey | null;
 }
 
 /** An answer key has no text, so the text comes from the questions that the lesson still asks. */
-const worded = (key: AnswerKey, questions: readonly Question[]): Question[] =>
+const worded = (key: AnswerKey, questions: readonly WordedQuestion[]): WordedQuestion[] =>
   key.map(
     ({ id, right }) =>
       questions.find((question) => question.id === id) ?? {
@@ -24,7 +24,7 @@ const worded = (key: AnswerKey, questions: readonly Question[]): Question[] =>
       },
   );
 
-function answerWords({ options, right }: Question, given: string | null | undefined): string {
+function answerWords({ options, right }: WordedQuestion, given: string | null | undefined): string {
   const textOf = (id: string): string => options.find((each) => each.id === id)?.text ?? id;
   const answer =
     given === undefined ? t('No answer') : given === null ? t('Show me the answer') : textOf(given);

@@ -2,20 +2,20 @@
 
 import { memo, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { keyOf, pointsWords, revisionNumber, type Task } from '../../../grading/assignment.ts';
-import { someOf } from '../../../grading/concern.ts';
-import { briefWords, detailWords } from '../../../grading/diagnosis-words.ts';
+import { shortList } from '../../../grading/review-notes.ts';
+import { diagnosisLabel, detailWords } from '../../../grading/diagnosis-words.ts';
 import {
   isMixed,
   scoreIn,
   sectionsOf,
   solvedIn,
-  stateIn,
-  type Cell,
+  cellStatus,
+  type GradeCell,
   type Gradebook,
-  type Row,
+  type GradeRow,
 } from '../../../grading/gradebook.ts';
 import { cellWords } from '../../../grading/tables.ts';
-import { taskTitle } from '../../../grading/own-rule.ts';
+import { taskTitle } from '../../../grading/custom-rule.ts';
 import { t } from '../../../language/translate.ts';
 import { isAsPlanned } from '../../../lessons/schedule.ts';
 import { Button } from '../../components/button.tsx';
@@ -23,7 +23,7 @@ import { Icon } from '../../components/icon.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { Share } from './answer-chart.tsx';
 import { useBusy, useGradebook } from './gradebook-store.ts';
-import { isTallied, openCell, show } from './open-cell.ts';
+import { isTallied, openCell, showDialog } from './open-cell.ts';
 
 const GROUPS: Readonly<Record<Task['kind'], () => string>> = {
   challenge: () => t('Challenges'),
@@ -42,8 +42,8 @@ const SELF_REPORTED: Readonly<Partial<Record<Task['kind'], () => string>>> = {
   experiment: () => t('Answers are self-reported.'),
 };
 
-const isFlagged = (cell: Cell): boolean =>
-  cell.same.count > 0 || !['solved', 'attempted', 'missing'].includes(stateIn(cell));
+const isFlagged = (cell: GradeCell): boolean =>
+  cell.same.count > 0 || !['solved', 'attempted', 'missing'].includes(cellStatus(cell));
 
 const stateWord = (state: string): string =>
   t(
@@ -53,22 +53,25 @@ const stateWord = (state: string): string =>
 
 interface MarkProps {
   readonly book: Gradebook;
-  readonly row: Row;
-  readonly cell: Cell;
+  readonly row: GradeRow;
+  readonly cell: GradeCell;
   readonly tabIndex?: number;
 }
 
 export function MarkButton({ book, row, cell, tabIndex = 0 }: MarkProps) {
   const { best, same, look, task } = cell;
-  const state = isFlagged(cell) ? 'flagged' : stateIn(cell);
+  const state = isFlagged(cell) ? 'flagged' : cellStatus(cell);
   const isPending = useBusy() && best === null;
   const absent = isPending ? t('checking') : stateWord('missing');
-  const words = best === null ? absent : briefWords(best.diagnosis, book.short);
+  const words = best === null ? absent : diagnosisLabel(best.diagnosis, book.short);
   const detail = best && detailWords(best.diagnosis);
   const flag =
     same.count > 0
-      ? [t('same run'), t('as {names}', { names: someOf(same.names.map(book.short), same.count) })]
-      : [stateWord(stateIn(cell)), words];
+      ? [
+          t('same run'),
+          t('as {names}', { names: shortList(same.names.map(book.short), same.count) }),
+        ]
+      : [stateWord(cellStatus(cell)), words];
   return (
     <button
       type="button"
@@ -82,7 +85,7 @@ export function MarkButton({ book, row, cell, tabIndex = 0 }: MarkProps) {
             ? SELF_REPORTED[task.kind]?.()
             : undefined
       }
-      onClick={() => (isPending ? show({ kind: 'row', row }) : openCell(row, cell))}
+      onClick={() => (isPending ? showDialog({ kind: 'row', row }) : openCell(row, cell))}
     >
       {state === 'solved' && <Icon name="check" size={14} />}
       {state === 'flagged' ? (
@@ -166,7 +169,7 @@ function RevisionTable({ book, phone }: TableProps): ReactNode {
     .map(([kind, title]) => ({ title: title(), own: tasks.filter((task) => task.kind === kind) }))
     .filter(({ own }) => own.length > 0);
   const order = groups.flatMap(({ own }) => own.map((task) => tasks.indexOf(task)));
-  const cellsOf = (row: Row) => order.flatMap((i) => row.cells[i] ?? []);
+  const cellsOf = (row: GradeRow) => order.flatMap((i) => row.cells[i] ?? []);
   const rows = book.rows.slice(0, most);
   const more = book.rows.length > most && (
     <Button onClick={() => setMost(most + ROWS_AT_ONCE)}>{t('Show more students')}</Button>
@@ -181,7 +184,11 @@ function RevisionTable({ book, phone }: TableProps): ReactNode {
         {tasks.map(
           (task) =>
             isTallied(task) && (
-              <Button key={keyOf(task)} look="plain" onClick={() => show({ kind: 'class', task })}>
+              <Button
+                key={keyOf(task)}
+                look="plain"
+                onClick={() => showDialog({ kind: 'class', task })}
+              >
                 {t('The class on “{task}”', { task: taskTitle(task) })}
               </Button>
             ),
@@ -212,7 +219,7 @@ function RevisionTable({ book, phone }: TableProps): ReactNode {
                   <button
                     type="button"
                     title={t('How the class answered')}
-                    onClick={() => show({ kind: 'class', task })}
+                    onClick={() => showDialog({ kind: 'class', task })}
                   >
                     {taskTitle(task)}
                   </button>
@@ -232,7 +239,7 @@ function RevisionTable({ book, phone }: TableProps): ReactNode {
                 <button
                   type="button"
                   tabIndex={r === 0 ? 0 : -1}
-                  onClick={() => show({ kind: 'row', row })}
+                  onClick={() => showDialog({ kind: 'row', row })}
                 >
                   <bdi>{book.roster.labelOf(row.name)}</bdi>
                 </button>
@@ -256,7 +263,15 @@ function RevisionTable({ book, phone }: TableProps): ReactNode {
   );
 }
 
-function FoldedRow({ book, row, cells }: { book: Gradebook; row: Row; cells: readonly Cell[] }) {
+function FoldedRow({
+  book,
+  row,
+  cells,
+}: {
+  book: Gradebook;
+  row: GradeRow;
+  cells: readonly GradeCell[];
+}) {
   const isBusy = useBusy();
   const solved = t('{count} of {all}', { count: solvedIn(row), all: cells.length });
   return (
@@ -293,7 +308,7 @@ function Totals({ book, ordered, startsGroup }: TotalsProps) {
           const at = tasks.indexOf(task);
           const { length } = book.rows
             .flatMap(({ cells }) => cells[at] ?? [])
-            .filter((cell) => stateIn(cell) === 'solved');
+            .filter((cell) => cellStatus(cell) === 'solved');
           return (
             <td key={keyOf(task)} data-gap={startsGroup(task)}>
               {sentence('{count} of {all}', {
@@ -312,7 +327,7 @@ function Totals({ book, ordered, startsGroup }: TotalsProps) {
 
 export function Legend({ book }: { book: Gradebook }) {
   const cells = book.rows.flatMap((row) => row.cells);
-  const count = (state: string) => cells.filter((cell) => stateIn(cell) === state).length;
+  const count = (state: string) => cells.filter((cell) => cellStatus(cell) === state).length;
   const flags = [
     [cells.filter(({ same }) => same.count > 0).length, t('same run as someone else')] as const,
     ...['copied', 'edited', 'unreadable'].map((state) => [count(state), stateWord(state)] as const),

@@ -5,7 +5,7 @@ import type { Assignment } from '../../../grading/assignment.ts';
 import { t } from '../../../language/translate.ts';
 import { newerPlan } from '../../../lessons/plan-copies.ts';
 import { Button } from '../../components/button.tsx';
-import { keepAssignment, keptRevision } from './assignments-store.ts';
+import { storeAssignment, storedRevision } from './assignments-store.ts';
 
 interface Props {
   readonly assignment: Assignment;
@@ -17,8 +17,8 @@ export function NewerPlan({ assignment, onChoose }: Props): ReactNode {
   if (planned === null) return null;
   const choose = (): void => {
     // The teacher may have edited the new revision too.
-    const newer = keptRevision(planned) ?? planned;
-    keepAssignment(newer);
+    const newer = storedRevision(planned) ?? planned;
+    storeAssignment(newer);
     onChoose?.(newer);
   };
   return (

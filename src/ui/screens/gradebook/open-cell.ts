@@ -5,8 +5,8 @@ import { create } from 'zustand';
 import { keyOf, type Task } from '../../../grading/assignment.ts';
 import { revisionOf } from '../../../grading/challenge-revision.ts';
 import { isRun } from '../../../grading/diagnosis.ts';
-import type { Entry } from '../../../grading/entry.ts';
-import type { Cell, Outcome, Row } from '../../../grading/gradebook.ts';
+import type { GradeEntry } from '../../../grading/entry.ts';
+import type { GradeCell, SubmissionResult, GradeRow } from '../../../grading/gradebook.ts';
 import type { HandIn } from '../../../grading/hand-in.ts';
 import { openHandIn } from '../../actions/lesson/scene-player.ts';
 
@@ -16,41 +16,45 @@ export type TalliedTask = Exclude<Task, { readonly kind: 'challenge' | 'rule' }>
 export const isTallied = (task: Task): task is TalliedTask =>
   task.kind !== 'challenge' && task.kind !== 'rule';
 
-export type Opened =
-  | { readonly kind: 'cell'; readonly row: Row; readonly cell: Cell }
-  | { readonly kind: 'row'; readonly row: Row }
+export type GradeDialog =
+  | { readonly kind: 'cell'; readonly row: GradeRow; readonly cell: GradeCell }
+  | { readonly kind: 'row'; readonly row: GradeRow }
   | { readonly kind: 'class'; readonly task: TalliedTask }
   | { readonly kind: 'platform' }
   | { readonly kind: 'roster' };
 
-export const useOpened = create<{ readonly opened: Opened | null }>()(() => ({ opened: null }));
+export const useGradeDialog = create<{ readonly opened: GradeDialog | null }>()(() => ({
+  opened: null,
+}));
 
-export const show = (opened: Opened | null): void => useOpened.setState({ opened });
+export const showDialog = (opened: GradeDialog | null): void => useGradeDialog.setState({ opened });
 
-export const canReplay = ({ best }: Cell): boolean => isRun(best?.diagnosis);
+export const canReplay = ({ best }: GradeCell): boolean => isRun(best?.diagnosis);
 
-function handInOf({ work, by }: Entry, task: Task): HandIn | null {
+function handInOf({ work, by }: GradeEntry, task: Task): HandIn | null {
   const run = work?.tasks[keyOf(task)];
   if (run?.kind !== 'challenge') return null;
   const { revision, hints, moment } = run;
   return { challenge: task.id, revision, by, hints, moment };
 }
 
-export function replay({ task, best }: Cell): void {
+export function replayCell({ task, best }: GradeCell): void {
   const handIn = best && handInOf(best.entry, task);
   if (handIn === null || !isRun(best?.diagnosis)) return;
   // The student's seed is part of this scene, so its revision must be recomputed.
   const { scene } = best.diagnosis;
-  show(null);
+  showDialog(null);
   openHandIn(scene, { ...handIn, revision: revisionOf(scene) });
 }
 
 /** Opens the run from a row of the table of single challenges. */
-export function replayListed({ entry, task, row }: Outcome): void {
+export function replayListed({ entry, task, row }: SubmissionResult): void {
   if (task?.kind !== 'challenge') return;
   const handIn = handInOf(entry, task);
   if (handIn !== null) openHandIn(task.scene, { ...handIn, by: handIn.by || row.name });
 }
 
-export const openCell = (row: Row, cell: Cell): void =>
-  canReplay(cell) && cell.look === null ? replay(cell) : show({ kind: 'cell', row, cell });
+export const openCell = (row: GradeRow, cell: GradeCell): void =>
+  canReplay(cell) && cell.look === null
+    ? replayCell(cell)
+    : showDialog({ kind: 'cell', row, cell });

@@ -9,29 +9,29 @@ import {
   columnProblem,
   doubtWords,
   noTableWords,
-  returnedTable,
-} from '../../../grading/returned-table.ts';
+  exportGrades,
+} from '../../../grading/grade-export.ts';
 import { columnLabel } from '../../../grading/roster-words.ts';
 import type { RosterTable } from '../../../grading/roster.ts';
 import { t } from '../../../language/translate.ts';
-import { offerFile } from '../../actions/say-done.ts';
+import { download } from '../../actions/report-and-save.ts';
 import { BigButton } from '../../components/big-button.tsx';
 import { Button } from '../../components/button.tsx';
 import { Checkbox, SelectField, TextField } from '../../components/fields.tsx';
 import { setGradeHeading, useGradebook } from './gradebook-store.ts';
-import { show } from './open-cell.ts';
+import { showDialog } from './open-cell.ts';
 import { useRosterTable } from './roster-form.tsx';
 
 export function PlatformButton() {
   return (
-    <BigButton icon="download" onClick={() => show({ kind: 'platform' })}>
+    <BigButton icon="download" onClick={() => showDialog({ kind: 'platform' })}>
       {t('Save for my platform')}
     </BigButton>
   );
 }
 
 function ChangeRoster() {
-  return <Button onClick={() => show({ kind: 'roster' })}>{t('Change the roster')}</Button>;
+  return <Button onClick={() => showDialog({ kind: 'roster' })}>{t('Change the roster')}</Button>;
 }
 
 export function PlatformForm({ book }: { book: Gradebook }) {
@@ -58,7 +58,7 @@ function ColumnForm({ book, table }: { book: Gradebook; table: RosterTable }) {
   const maximum = numberIn(outOf.trim());
   const problem = column === null ? doubtWords(table, columns) : columnProblem(column, maximum);
   const returned =
-    column && problem === null ? returnedTable(book, table, column, { maximum, replaces }) : null;
+    column && problem === null ? exportGrades(book, table, column, { maximum, replaces }) : null;
   const choose = (value: string): void => {
     const chosen = columns.find(({ at }) => `${at}` === value);
     if (chosen === undefined) return;
@@ -70,8 +70,8 @@ function ColumnForm({ book, table }: { book: Gradebook; table: RosterTable }) {
   const save = (): void => {
     if (column === null || returned === null) return;
     setGradeHeading(book.assignment, column.heading);
-    offerFile(returned.csv, `${fileNameOf(book.assignment)}-import.csv`, 'text/csv');
-    show(null);
+    download(returned.csv, `${fileNameOf(book.assignment)}-import.csv`, 'text/csv');
+    showDialog(null);
   };
   return (
     <>

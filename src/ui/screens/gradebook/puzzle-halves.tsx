@@ -13,10 +13,10 @@ import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
 import { scheduleFragment } from '../../../schedules/schedule-link.ts';
 import { Button } from '../../components/button.tsx';
 import { navigate } from '../../navigation/navigate.ts';
-import { show } from './open-cell.ts';
+import { showDialog } from './open-cell.ts';
 
 function openSchedule({ schedule, ...plan }: RunPlan): void {
-  show(null);
+  showDialog(null);
   const source = scheduleFragment({ ...plan, text: printSchedule(schedule) });
   navigate({ screen: 'schedule', source });
 }

@@ -1,7 +1,7 @@
 // The roster dialog, which shows the names that Loom parsed and lets the teacher choose the name columns.
 
 import { useMemo, useState } from 'react';
-import { concernNote } from '../../../grading/concern.ts';
+import { rowNoteWords } from '../../../grading/review-notes.ts';
 import { readRosterFile } from '../../../grading/roster-file.ts';
 import {
   columnLabel,
@@ -15,7 +15,7 @@ import {
   isSummary,
   readRoster,
   rosterTable,
-  type Layout,
+  type RosterLayout,
   type RosterTable,
 } from '../../../grading/roster.ts';
 import { guessNote } from '../../../lab/files/decode.ts';
@@ -25,7 +25,7 @@ import { Button } from '../../components/button.tsx';
 import { Checkbox, TextField } from '../../components/fields.tsx';
 import { FileButton } from './file-button.tsx';
 import { decide, setRoster, useGradebook } from './gradebook-store.ts';
-import { show } from './open-cell.ts';
+import { showDialog } from './open-cell.ts';
 import { bytesOfFile } from '../../platform/choose-file.ts';
 
 /** The stored roster, if it is a table. */
@@ -54,7 +54,7 @@ export function RosterForm() {
   const people = rows.filter((row) => !isSummary(row));
   const questions = rows
     .filter(isSummary)
-    .map(({ name }) => concernNote({ kind: 'summary', name }, String));
+    .map(({ name }) => rowNoteWords({ kind: 'summary', name }, String));
   const change = (next: string): void => {
     // The chosen columns are valid only while the headings stay the same.
     if (headingsOf(next) !== headingsOf(text)) setChosen({});
@@ -70,7 +70,7 @@ export function RosterForm() {
   };
   const keep = () => {
     setRoster(text, table?.isGuess === true ? { ...chosen, nameColumns: table.names } : chosen);
-    show(null);
+    showDialog(null);
   };
   return (
     <>
@@ -132,7 +132,7 @@ function LayoutChoices({
   onChoose,
 }: {
   table: RosterTable;
-  onChoose: (layout: Layout) => void;
+  onChoose: (layout: RosterLayout) => void;
 }) {
   const { header, headings, names } = table;
   const toggle = (column: number): void =>

@@ -5,7 +5,7 @@ import { flushSync } from 'react-dom';
 import { withTaskIn, withTaskMoved } from '../../../grading/arrange-tasks.ts';
 import { BLOCK_MAX, keyOf, type Task } from '../../../grading/assignment.ts';
 import { blocksOf, type TaskBlock } from '../../../grading/blocks.ts';
-import { taskTitle } from '../../../grading/own-rule.ts';
+import { taskTitle } from '../../../grading/custom-rule.ts';
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { Select } from '../../components/fields.tsx';

@@ -2,7 +2,7 @@
 
 import type { Task } from '../../../grading/assignment.ts';
 import { nameWords } from '../../../grading/files/people.ts';
-import { taskTitle } from '../../../grading/own-rule.ts';
+import { taskTitle } from '../../../grading/custom-rule.ts';
 import { t } from '../../../language/translate.ts';
 import { keywordsOf } from '../../../lessons/keywords.ts';
 import { placeLabel } from '../../../lessons/road.ts';

@@ -6,24 +6,26 @@ import { isSceneText } from '../../../grading/entry.ts';
 import type { Submission } from '../../../grading/files/collect.ts';
 import { isClassFile } from '../../../grading/files/markup.ts';
 import { personOfPath } from '../../../grading/files/people.ts';
-import { reading, unread } from '../../../grading/files/unread.ts';
+import { tryRead, readFailure } from '../../../grading/files/read-failure.ts';
 import { t } from '../../../language/translate.ts';
-import { readSceneText } from '../../../scenes/scene-text.ts';
+import { readSceneText } from '../../../scenes/scene-yaml.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { replaceRoute, routeNow } from '../../navigation/navigate.ts';
 import { closeNotice, showNotice } from '../../platform/notices.ts';
-import { keepScene, wouldReplace } from '../../state/library/own-scenes.ts';
-import { openAssignmentFiles, textOf, useAssignments } from './assignments-store.ts';
-import type { Dropped } from './dropped-files.ts';
+import { storeScene, wouldReplace } from '../../state/library/custom-scenes.ts';
+import { openAssignmentFiles, readAssignmentFile, useAssignments } from './assignments-store.ts';
+import type { DroppedSource } from './dropped-files.ts';
 
 /** Opens an assignment only if this browser has none yet, so that a student's file cannot replace the teacher's. */
-export async function withoutAssignment(sources: readonly Dropped[]): Promise<readonly Dropped[]> {
+export async function withoutAssignment(
+  sources: readonly DroppedSource[],
+): Promise<readonly DroppedSource[]> {
   if (useAssignments.getState().all.length > 0) return sources;
   const loose = sources.flatMap(({ path, file }) =>
     file?.name === path && personOfPath(path) === null ? [file] : [],
   );
   for (const file of loose) {
-    const read = await textOf(file).catch(() => null);
+    const read = await readAssignmentFile(file).catch(() => null);
     const text = read?.ok ? read.text : '';
     // A class file that arrives with other files was handed in by a student by mistake.
     if (isClassFile(text) ? sources.length > 1 : !isAssignmentText(text)) continue;
@@ -44,15 +46,15 @@ export async function withoutAssignment(sources: readonly Dropped[]): Promise<re
 export function withoutChallenge(submission: Submission): Submission[] {
   const { payload, owner } = submission;
   if (payload.kind !== 'file' || owner !== null || !isSceneText(payload.text)) return [submission];
-  const read = reading(() => readSceneText(payload.text));
+  const read = tryRead(() => readSceneText(payload.text));
   // Never replace a stored challenge, because the file may be a student's copy with easier goals.
   if (read.ok && !wouldReplace(read.scene)) {
-    const title = sceneTitle(keepScene(read.scene));
+    const title = sceneTitle(storeScene(read.scene));
     showNotice({ text: t('Added your challenge “{title}”', { title }) });
     return [];
   }
   const problem = read.ok
-    ? unread('nothing', () =>
+    ? readFailure('nothing', () =>
         t(
           'This file differs from your challenge {challenge}, so it is ignored. To use it instead, open it under For teachers.',
           { challenge: read.scene.id },

@@ -3,7 +3,7 @@
 
 import { useState } from 'react';
 import { assignmentTitle } from '../../../grading/assignment.ts';
-import type { Entry } from '../../../grading/entry.ts';
+import type { GradeEntry } from '../../../grading/entry.ts';
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { Select } from '../../components/fields.tsx';
@@ -19,12 +19,18 @@ function choose(id: string): void {
   replaceRoute({ screen: 'teachers', page: id === SINGLE ? 'hand-ins' : 'gradebook' });
 }
 
-const isFor = (id: string, { problem }: Entry): boolean =>
+const isFor = (id: string, { problem }: GradeEntry): boolean =>
   problem?.kind === 'other-assignment'
     ? id === problem.assignment
     : problem?.kind === 'other-challenge' && id === SINGLE;
 
-export function WhatToGrade({ chosen, entries }: { chosen: string; entries: readonly Entry[] }) {
+export function WhatToGrade({
+  chosen,
+  entries,
+}: {
+  chosen: string;
+  entries: readonly GradeEntry[];
+}) {
   const { all } = useAssignments();
   const [carried] = useState(carriedAssignment);
   if (all.length === 0) return carried?.ok === false && <p>{carried.reason}</p>;

@@ -9,18 +9,18 @@ import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { Button } from '../../components/button.tsx';
 import { SelectField } from '../../components/fields.tsx';
 import { teachersPageName } from '../../navigation/page-names.ts';
-import { DeskPage, TeachBar } from '../bars/desk-page.tsx';
+import { SplitPage, TeachBar } from '../bars/split-page.tsx';
 import { useKnownGroups } from '../../state/library/known-scenes.ts';
-import { isOwn } from '../../state/library/own-scenes.ts';
+import { isCustomScene } from '../../state/library/custom-scenes.ts';
 import { printPage } from '../../platform/embedding.ts';
 import { addressOf, linksLeadNowhere, usePublicAddress } from '../../platform/public-address.ts';
 import { LinkAdvice } from '../../panels/share/link-advice.tsx';
-import { named } from '../../../projections/pictures/views/names.ts';
+import { resolveView } from '../../../projections/pictures/views/names.ts';
 import { Loading } from '../../components/loading.tsx';
 import type { TextProps } from '../../drawing/view-props.ts';
 import { ClusterText } from '../../views/cluster/cluster-text.tsx';
 import { VIEW_PARTS } from '../../views/view-components.tsx';
-import { useHandouts, type Made } from './use-handouts.ts';
+import { useHandouts, type HandoutResult } from './use-handouts.ts';
 
 export function Handouts() {
   usePublicAddress();
@@ -36,7 +36,7 @@ export function Handouts() {
   /** A lesson's id, or the title of a group. */
   const [chosen, setChosen] = useState(groups[0]?.scenes[0]?.id ?? '');
   const [answers, setAnswers] = useState(false);
-  const [apart, setApart] = useState(false);
+  const [onePerPage, setOnePerPage] = useState(false);
   const scenes = useMemo(
     () =>
       groups.find(({ title }) => title === chosen)?.scenes ??
@@ -46,7 +46,7 @@ export function Handouts() {
   const made = useHandouts(scenes);
   const ready = scenes.every(({ id }) => made[id] !== undefined);
   return (
-    <DeskPage
+    <SplitPage
       bar={<TeachBar page="handouts" />}
       label={teachersPageName('handouts')}
       words={
@@ -77,8 +77,8 @@ export function Handouts() {
           <label>
             <input
               type="checkbox"
-              checked={apart}
-              onChange={({ target }) => setApart(target.checked)}
+              checked={onePerPage}
+              onChange={({ target }) => setOnePerPage(target.checked)}
             />{' '}
             {t('One question per page')}
           </label>
@@ -96,30 +96,30 @@ export function Handouts() {
         aria-label={teachersPageName('handouts')}
       >
         {scenes.map((scene) => (
-          <Sheet
+          <PrintedHandout
             key={scene.id}
             scene={scene}
             made={made[scene.id]}
             answers={answers}
-            apart={apart}
+            apart={onePerPage}
           />
         ))}
       </div>
-    </DeskPage>
+    </SplitPage>
   );
 }
 
-interface SheetProps {
+interface PrintedHandoutProps {
   readonly scene: Scene;
-  readonly made: Made | undefined;
+  readonly made: HandoutResult | undefined;
   readonly answers: boolean;
   /** Whether each question is printed on its own page. */
   readonly apart: boolean;
 }
 
-function Sheet({ scene, made, answers, apart }: SheetProps) {
+function PrintedHandout({ scene, made, answers, apart: onePerPage }: PrintedHandoutProps) {
   return (
-    <article className="paper" aria-label={sceneTitle(scene)} data-apart={apart}>
+    <article className="paper" aria-label={sceneTitle(scene)} data-apart={onePerPage}>
       <header>
         <h1>{sceneTitle(scene)}</h1>
         <p>{answers ? t('Answers (context: to questions)') : t('Name:')}</p>
@@ -146,7 +146,7 @@ function Sheet({ scene, made, answers, apart }: SheetProps) {
         </>
       )}
       <footer>
-        {isOwn(scene.id) || linksLeadNowhere()
+        {isCustomScene(scene.id) || linksLeadNowhere()
           ? t('Play this lesson in Loom: your teacher has the link or the file.')
           : t('Play this lesson in Loom: {address}', { address: addressOf(`?scene=${scene.id}`) })}
       </footer>
@@ -191,7 +191,7 @@ function Question({ number, question, scene, answers }: QuestionProps) {
 }
 
 function ViewText(props: TextProps) {
-  const { Text = ClusterText } = VIEW_PARTS[named(props.question.picture).view];
+  const { Text = ClusterText } = VIEW_PARTS[resolveView(props.question.picture).view];
   return (
     <Loading>
       <Text {...props} />

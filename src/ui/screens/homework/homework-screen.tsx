@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { inLanguage } from '../../../language/authored.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { assignmentTitle, fileNameOf, type Assignment } from '../../../grading/assignment.ts';
-import { scoreOf, type Sheet } from '../../../grading/sheet.ts';
+import { scoreOf, type ScoreSheet } from '../../../grading/score-sheet.ts';
 import { writeWork, writeWorkLink } from '../../../grading/work.ts';
 import { BigButton } from '../../components/big-button.tsx';
 import { Button } from '../../components/button.tsx';
@@ -13,9 +13,9 @@ import { openList } from '../../navigation/navigate.ts';
 import { copy } from '../../platform/copy.ts';
 import { addressOf, linksLeadNowhere } from '../../platform/public-address.ts';
 import { saveHandIn } from '../../actions/save-hand-in.ts';
-import { DeskPage } from '../bars/desk-page.tsx';
+import { SplitPage } from '../bars/split-page.tsx';
 import { LearnBar } from '../bars/learn-bar.tsx';
-import { notStoredWords, report, useHomework } from './homework-store.ts';
+import { notStoredWords, reportToLms, useHomework } from './homework-store.ts';
 import { AskName, ChangeName } from './name-forms.tsx';
 import { TaskList } from './task-list.tsx';
 import { isDone } from './task-progress.ts';
@@ -25,7 +25,7 @@ export function HomeworkScreen({ body }: { readonly body: string }) {
   const { assignment, sheet, platform, body: loaded } = useHomework();
   if (assignment === null || loaded !== body) return null;
   return (
-    <DeskPage
+    <SplitPage
       bar={
         <LearnBar
           back={platform === null ? { words: t('Course'), go: openList } : null}
@@ -38,21 +38,21 @@ export function HomeworkScreen({ body }: { readonly body: string }) {
         sheet === null ? (
           <AskName assignment={assignment} />
         ) : (
-          <Words assignment={assignment} sheet={sheet} />
+          <HomeworkSummary assignment={assignment} sheet={sheet} />
         )
       }
     >
       <TaskList assignment={assignment} sheet={sheet} locked={platform === 'finished'} />
-    </DeskPage>
+    </SplitPage>
   );
 }
 
 interface Props {
   readonly assignment: Assignment;
-  readonly sheet: Sheet;
+  readonly sheet: ScoreSheet;
 }
 
-function Words({ assignment, sheet }: Props) {
+function HomeworkSummary({ assignment, sheet }: Props) {
   const platform = useHomework((state) => state.platform);
   const { tasks, about, title } = assignment;
   const done = tasks.filter((task) => isDone(task, sheet));
@@ -87,7 +87,7 @@ function Words({ assignment, sheet }: Props) {
         </p>
       )}
       {(platform === 'heard' || platform === 'refused') && (
-        <BigButton isPrimary icon="check" onClick={() => report(true)}>
+        <BigButton isPrimary icon="check" onClick={() => reportToLms(true)}>
           {t('Finish')}
         </BigButton>
       )}
@@ -110,17 +110,17 @@ const platformWords = (): Readonly<
 function HandIn({ assignment, sheet, quiet }: Props & { readonly quiet: boolean }) {
   const isPackaged = useHomework((state) => state.platform !== null);
   const isStored = useHomework((state) => state.isStored);
-  const [said, setSaid] = useState('');
+  const [message, setMessage] = useState('');
   const { work } = sheet;
   const save = () => {
     const file = `${work.by}-${fileNameOf(assignment)}`
       .replace(/[^\p{L}\p{M}\p{N}]+/gu, '-')
       .replace(/^-/, '');
-    setSaid(saveHandIn(writeWork(work), file));
+    setMessage(saveHandIn(writeWork(work), file));
   };
   const copyLink = async () => {
     const made = writeWorkLink(work);
-    if (!made.ok) return setSaid(made.reason);
+    if (!made.ok) return setMessage(made.reason);
     const text = addressOf(made.rest);
     const copied = await copy({
       text,
@@ -128,7 +128,7 @@ function HandIn({ assignment, sheet, quiet }: Props & { readonly quiet: boolean 
       link: { save },
       feedback: 'caller',
     });
-    return setSaid(copied ? t('Copied. Paste it where your teacher collects homework.') : '');
+    return setMessage(copied ? t('Copied. Paste it where your teacher collects homework.') : '');
   };
   return (
     <>
@@ -151,7 +151,7 @@ function HandIn({ assignment, sheet, quiet }: Props & { readonly quiet: boolean 
         </BigButton>
       )}
       <p className="desk-note" role="status">
-        {said}
+        {message}
       </p>
       {!quiet && (
         <p className="desk-note desk-foot">

@@ -2,7 +2,7 @@
 
 import { afterEach, expect, test, vi } from 'vitest';
 import { assignmentBody } from '../../../grading/assignment-link.ts';
-import { packSheet } from '../../../grading/sheet.ts';
+import { packSheet } from '../../../grading/score-sheet.ts';
 import { assignmentWith } from '../../../testing/fixtures/class.ts';
 
 const WEEK = assignmentWith([{ lesson: 'case-lost-write' }]);
@@ -16,7 +16,7 @@ afterEach(() => {
 });
 
 /** `capacity` is the longest text that the browser stores. With an `API`, the page is a SCORM package. */
-async function open(room: number, API?: object) {
+async function open(capacity: number, API?: object) {
   const events = new EventTarget();
   const items = new Map<string, string>();
   vi.resetModules();
@@ -25,7 +25,7 @@ async function open(room: number, API?: object) {
     getItem: (key: string) => items.get(key) ?? null,
     removeItem: (key: string) => items.delete(key),
     setItem(key: string, text: string) {
-      if (text.length > room) throw new Error('refused');
+      if (text.length > capacity) throw new Error('refused');
       items.set(key, text);
     },
   });
@@ -36,7 +36,7 @@ async function open(room: number, API?: object) {
   return {
     ...store,
     state: store.useHomework.getState,
-    answer: () => store.keepWork(WEEK.tasks[0]!, { kind: 'lesson', answers: { a: 'b' } }, [1, 2]),
+    answer: () => store.saveWork(WEEK.tasks[0]!, { kind: 'lesson', answers: { a: 'b' } }, [1, 2]),
     fire: (type: string, persisted: boolean) =>
       events.dispatchEvent(Object.assign(new Event(type), { persisted })),
   };
@@ -46,18 +46,18 @@ test.each([
   ['working', Infinity, [true, true]],
   ['nearly full', 10, [true, false]],
   ['blocked', -1, [false, false]],
-])('with %s storage, work outlasts a change of person', async (_, room, stored) => {
-  const page = await open(room);
-  page.signAs('Ann');
+])('with %s storage, work outlasts a change of person', async (_, capacity, stored) => {
+  const page = await open(capacity);
+  page.signInAs('Ann');
   const before = page.state().isStored;
   page.answer();
   const { sheet } = page.state();
-  page.signAs('Bo');
-  page.signAs('Ann');
+  page.signInAs('Bo');
+  page.signInAs('Ann');
   expect(page.state().sheet).toEqual(sheet);
   expect([before, page.state().isStored]).toEqual(stored);
   page.correctName('Anna');
-  if (room !== Infinity) expect(page.namesWithWork(WEEK)).toEqual(['Ann', 'Anna']);
+  if (capacity !== Infinity) expect(page.namesWithWork(WEEK)).toEqual(['Ann', 'Anna']);
 });
 
 test('a package that comes back from the cache goes on reporting', async () => {
@@ -74,7 +74,7 @@ test('a package that comes back from the cache goes on reporting', async () => {
   api.LMSCommit.mockReturnValueOnce('false');
   page.fire('pageshow', true);
   expect(page.state().platform).toBe('refused');
-  page.report(true);
+  page.reportToLms(true);
   page.fire('pagehide', false);
   expect(page.state().platform).toBe('finished');
   expect(api.LMSFinish).toHaveBeenCalledOnce();
@@ -82,11 +82,11 @@ test('a package that comes back from the cache goes on reporting', async () => {
 
 test('each revision of an assignment keeps its own work', async () => {
   const page = await open(Infinity);
-  page.signAs('Ann');
+  page.signInAs('Ann');
   page.answer();
   const { sheet } = page.state();
   page.loadHomework(assignmentBody({ ...WEEK, revision: 2 }));
-  page.signAs('Ann');
+  page.signInAs('Ann');
   expect(page.state().sheet?.work).toEqual({
     assignment: WEEK.id,
     revision: 2,
@@ -95,7 +95,7 @@ test('each revision of an assignment keeps its own work', async () => {
   });
   page.answer();
   page.loadHomework(BODY);
-  page.signAs('Ann');
+  page.signInAs('Ann');
   expect(page.state().sheet).toEqual(sheet);
 });
 

@@ -22,24 +22,24 @@ import {
   readSheet,
   withWork,
   writeSheet,
-  type Sheet,
-  type Standing,
-} from '../../../grading/sheet.ts';
+  type ScoreSheet,
+  type TaskProgress,
+} from '../../../grading/score-sheet.ts';
 import { tidyName, type TaskWork } from '../../../grading/work.ts';
-import { taskTitle } from '../../../grading/own-rule.ts';
+import { taskTitle } from '../../../grading/custom-rule.ts';
 import { isPackaged } from '../../navigation/navigate.ts';
 import type { RouteTo } from '../../navigation/route.ts';
-import { joined } from '../../state/library/joined.ts';
+import { assignments } from '../../state/library/joined-assignments.ts';
 import {
   canStore,
-  forget,
+  removeLocal,
   itemsOf,
-  noRoomWords,
+  storageFullWords,
   parseJson,
-  recall,
+  readLocal,
   watchOtherTabs,
   writeText,
-} from '../../platform/memory.ts';
+} from '../../platform/web-storage.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { askToPersist } from '../../platform/persistence.ts';
 import { findApi, Lms } from './lms.ts';
@@ -50,7 +50,7 @@ interface Homework {
   /** The encoded assignment, exactly as it appears in the link. */
   readonly body: string;
   /** The record of the student's work on this assignment, or null until the student has entered a name. */
-  readonly sheet: Sheet | null;
+  readonly sheet: ScoreSheet | null;
   /** The task list scrolls back to this task. */
   readonly lastOpened: Task | null;
   /** Whether the browser keeps the sheet when this tab closes. */
@@ -79,19 +79,19 @@ export const useTask = (body: string, key: string): Task | undefined =>
 let lms: Lms | null = null;
 
 /** Sheets that the browser refused to store, by storage key. They are kept in memory until this tab closes. */
-const unstored = new Map<string, Sheet>();
+const unstored = new Map<string, ScoreSheet>();
 
 const sheetKey = (assignment: Assignment, by: string): string =>
   `sheet.${storageNameOf(assignment)}.${nameKey(by)}`;
 
-function knownSheet(assignment: Assignment, by: string): Sheet | null {
+function knownSheet(assignment: Assignment, by: string): ScoreSheet | null {
   const key = sheetKey(assignment, by);
-  const sheet = unstored.get(key) ?? readSheet(recall('localStorage', key));
+  const sheet = unstored.get(key) ?? readSheet(readLocal('localStorage', key));
   return sheet && fittedSheet(assignment, sheet);
 }
 
 /** A platform carries work over to a new revision, but runs too large for its storage stay on an earlier revision's worksheet. */
-function latestSheet(assignment: Assignment, by: string): Sheet | null {
+function latestSheet(assignment: Assignment, by: string): ScoreSheet | null {
   for (let revision = revisionNumber(assignment); revision > 0; revision--) {
     const sheet = knownSheet({ ...assignment, revision }, by);
     if (sheet !== null) return sheet;
@@ -99,12 +99,12 @@ function latestSheet(assignment: Assignment, by: string): Sheet | null {
   return null;
 }
 
-function sheetOf(assignment: Assignment, by: string): Sheet {
+function sheetOf(assignment: Assignment, by: string): ScoreSheet {
   const sheet = knownSheet(assignment, by) ?? emptySheet(assignment, by);
   return { ...sheet, work: { ...sheet.work, by } };
 }
 
-function storeSheet(assignment: Assignment, sheet: Sheet): boolean {
+function storeSheet(assignment: Assignment, sheet: ScoreSheet): boolean {
   const key = sheetKey(assignment, sheet.work.by);
   const isStored = writeText('localStorage', key, writeSheet(sheet));
   if (isStored) unstored.delete(key);
@@ -113,7 +113,7 @@ function storeSheet(assignment: Assignment, sheet: Sheet): boolean {
   return isStored;
 }
 
-function sheetsFor(id: string): (Sheet | null)[] {
+function sheetsFor(id: string): (ScoreSheet | null)[] {
   const stored = itemsOf(`sheet.${id}`).filter(({ key }) => !unstored.has(key));
   return [
     ...stored.map(({ text }) => readSheet(parseJson(text))),
@@ -137,10 +137,10 @@ export function loadHomework(body: string): Done {
   useHomework.setState({ assignment, body, sheet: null });
   noteAssignment(assignment, body);
   if (isPackaged()) joinPlatform(assignment);
-  const before = joined.use
+  const before = assignments.use
     .getState()
     .entries.find(({ name }) => name === storageNameOf(assignment));
-  if (lms === null) signAs(before?.value.by ?? '');
+  if (lms === null) signInAs(before?.value.by ?? '');
   return { ok: true };
 }
 
@@ -154,24 +154,26 @@ export function homeworkTitle(route: RouteTo<'assignment' | 'task'>): string | n
 }
 
 /** Loads the work saved under this student name. An empty name signs the student out, so the page asks for a name. */
-export function signAs(name: string): void {
+export function signInAs(name: string): void {
   const { assignment } = useHomework.getState();
   const by = tidyName(name);
   if (assignment !== null) openSheet(assignment, by === '' ? null : sheetOf(assignment, by));
 }
 
-function openSheet(assignment: Assignment, sheet: Sheet | null): void {
+function openSheet(assignment: Assignment, sheet: ScoreSheet | null): void {
   const { title } = assignment;
   const { body, platform } = useHomework.getState();
   const by = sheet?.work.by ?? '';
   useHomework.setState({ sheet, isStored: canStore() && !unstored.has(sheetKey(assignment, by)) });
   const exercises = exercisesIn(assignment);
   if (platform === null)
-    joined.put(JSON.stringify({ title, body, by, exercises }), { name: storageNameOf(assignment) });
+    assignments.put(JSON.stringify({ title, body, by, exercises }), {
+      name: storageNameOf(assignment),
+    });
 }
 
 /** Previews the result of `correctName` without changing anything. */
-export const renamingTo = (assignment: Assignment, sheet: Sheet, name: string): Renaming =>
+export const renamingTo = (assignment: Assignment, sheet: ScoreSheet, name: string): Renaming =>
   renaming(assignment, sheet, sheetOf(assignment, tidyName(name)));
 
 export function correctName(name: string): void {
@@ -183,7 +185,7 @@ export function correctName(name: string): void {
   // Remove the work from the old name's sheet only after it has been stored under the new name.
   if (!storeSheet(assignment, renamed) || oldKey === sheetKey(assignment, renamed.work.by)) return;
   unstored.delete(oldKey);
-  if (left === null) forget(oldKey);
+  if (left === null) removeLocal(oldKey);
   else storeSheet(assignment, left);
 }
 
@@ -198,35 +200,35 @@ function joinPlatform(assignment: Assignment): void {
   const by = tidyName(lms.student) || 'Student';
   const sheet = lms.resume(assignment, latestSheet(assignment, by)) ?? emptySheet(assignment, by);
   useHomework.setState({ sheet });
-  report();
+  reportToLms();
   addEventListener('pagehide', ({ persisted }) => {
-    report();
+    reportToLms();
     // A page in the back/forward cache may return, and a finished session cannot be opened again.
     if (!persisted) lms?.close();
   });
   // The platform may have ended the session while the page was cached. Report again, so that the student finds out
   // before doing more work.
-  addEventListener('pageshow', ({ persisted }) => persisted && report());
+  addEventListener('pageshow', ({ persisted }) => persisted && reportToLms());
 }
 
 /** Sends the student's status and score to the learning platform (LMS), if the page is connected to one. */
-export function report(finishes = false): void {
+export function reportToLms(finishes = false): void {
   const { assignment, sheet, platform } = useHomework.getState();
   if (lms === null || assignment === null || sheet === null || platform === 'finished') return;
-  const isTaken = lms.report(assignment, sheet, finishes);
-  const heard = finishes ? 'finished' : 'heard';
-  useHomework.setState({ platform: isTaken ? heard : 'refused' });
-  if (isTaken && finishes) lms.close();
+  const isAccepted = lms.report(assignment, sheet, finishes);
+  const status = finishes ? 'finished' : 'heard';
+  useHomework.setState({ platform: isAccepted ? status : 'refused' });
+  if (isAccepted && finishes) lms.close();
 }
 
 /** Saves the work for a task, unless the sheet already has a better result. */
-export function keepWork(task: Task, work: TaskWork, standing: Standing): void {
+export function saveWork(task: Task, work: TaskWork, progress: TaskProgress): void {
   const { assignment, sheet: before } = useHomework.getState();
   if (assignment === null || before === null) return;
-  const sheet = withWork(before, keyOf(task), work, standing);
+  const sheet = withWork(before, keyOf(task), work, progress);
   if (sheet === before) return;
   useHomework.setState({ sheet });
-  report();
+  reportToLms();
   if (storeSheet(assignment, sheet)) askToPersist();
   else if (useHomework.getState().platform !== 'heard')
     showNotice({ topic: 'progress', text: notStoredWords() });
@@ -234,7 +236,7 @@ export function keepWork(task: Task, work: TaskWork, standing: Standing): void {
 
 export const notStoredWords = (): string =>
   t('Your work is not stored. {reason} Hand it in before you close this tab.', {
-    reason: noRoomWords(),
+    reason: storageFullWords(),
   });
 
 // Reload the sheet when another tab changes it. Otherwise this tab's next save would overwrite that tab's work.

@@ -4,8 +4,8 @@ import { assignmentBody, assignmentFragment } from '../../../grading/assignment-
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
 import { assignmentWith } from '../../../testing/fixtures/class.ts';
-import { OWN_EXPERIMENT } from '../../../testing/fixtures/own-experiment.ts';
-import { OUTAGE, QUIZ, quizWork, savedBy } from '../../../testing/dom/teachers-desk.ts';
+import { CUSTOM_EXPERIMENT } from '../../../testing/fixtures/custom-experiment.ts';
+import { OUTAGE, QUIZ, quizWork, savedBy } from '../../../testing/dom/teacher-fixtures.ts';
 
 async function signedIn(...assignment: Parameters<typeof assignmentWith>): Promise<DomPage> {
   const page = await openPage(
@@ -82,7 +82,7 @@ test('a lesson’s first answer is handed in, also under a corrected name', asyn
 });
 
 test('an experiment keeps its guess and answer, gives nothing away, and leads to the next task', async () => {
-  const page = await signedIn([{ experiment: OWN_EXPERIMENT }, { rule: 'vote' }]);
+  const page = await signedIn([{ experiment: CUSTOM_EXPERIMENT }, { rule: 'vote' }]);
   await page.click(/^Who votes/);
   for (const slider of page.all(/./, { role: 'slider' })) {
     slider.focus();

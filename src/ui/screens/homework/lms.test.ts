@@ -1,7 +1,7 @@
 // Tests the status that is reported to a learning platform, as homework.md describes it.
 
 import { expect, test } from 'vitest';
-import { emptySheet, withWork, type Sheet } from '../../../grading/sheet.ts';
+import { emptySheet, withWork, type ScoreSheet } from '../../../grading/score-sheet.ts';
 import { assignmentWith } from '../../../testing/fixtures/class.ts';
 import { Lms } from './lms.ts';
 
@@ -27,7 +27,10 @@ test.each([
   [null, true, 'completed'],
 ])('half the points, with pass %s and Finish %s, are %s', (pass, finishes, status) => {
   const week = assignmentWith([{ challenge: 'two-leaders' }, { challenge: 'no-winner' }]);
-  const sheet: Sheet = { ...emptySheet(week, 'Ann'), standings: { 'challenge:no-winner': [1, 1] } };
+  const sheet: ScoreSheet = {
+    ...emptySheet(week, 'Ann'),
+    standings: { 'challenge:no-winner': [1, 1] },
+  };
   const values = new Map<string, string>();
   platformWith(values).report({ ...week, pass }, sheet, finishes);
   expect(values.get('cmi.core.lesson_status')).toBe(status);
@@ -66,7 +69,7 @@ test.each([
   ['reviewing a finished assignment', 'completed', 1],
 ])('%s is completed without Finish', (_, status, reached) => {
   const week = assignmentWith([{ challenge: 'no-winner' }]);
-  const sheet: Sheet = {
+  const sheet: ScoreSheet = {
     ...emptySheet(week, 'Ann'),
     standings: { 'challenge:no-winner': [reached, 2] },
   };

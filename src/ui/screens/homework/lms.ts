@@ -8,8 +8,8 @@ import {
   packSheet,
   scoreOf,
   unpackSheet,
-  type Sheet,
-} from '../../../grading/sheet.ts';
+  type ScoreSheet,
+} from '../../../grading/score-sheet.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 
 /** Every argument and every result is a string. */
@@ -71,17 +71,17 @@ export class Lms {
    * Returns the worksheet that the platform stored, or null if it has none. If the teacher has replaced the package with
    * another revision, the student keeps the work and the score. `local` is this browser's copy.
    */
-  resume(assignment: Assignment, local: Sheet | null): Sheet | null {
-    const kept = unpackSheet(this.suspended, local);
-    if (kept === null) return null;
-    const sheet = fittedSheet(assignment, kept);
-    if (kept.work.revision === assignment.revision) return sheet;
+  resume(assignment: Assignment, local: ScoreSheet | null): ScoreSheet | null {
+    const stored = unpackSheet(this.suspended, local);
+    if (stored === null) return null;
+    const sheet = fittedSheet(assignment, stored);
+    if (stored.work.revision === assignment.revision) return sheet;
     const earlierScore = Number(this.#api.LMSGetValue('cmi.core.score.raw'));
     return earlierScore > 0 ? { ...sheet, earlierScore } : sheet;
   }
 
   /** Reports the worksheet, status and score. Returns whether the platform accepted every value. */
-  report(assignment: Assignment, sheet: Sheet, finishes = false): boolean {
+  report(assignment: Assignment, sheet: ScoreSheet, finishes = false): boolean {
     if (!this.#isOpen) return false;
     const score = scoreOf(assignment, sheet);
     const { pass, tasks } = assignment;
@@ -100,8 +100,10 @@ export class Lms {
       // A tab can close without warning, so every report but the last says that the student may come back.
       'cmi.core.exit': finishes ? '' : 'suspend',
     };
-    const taken = Object.entries(values).map(([name, value]) => this.#api.LMSSetValue(name, value));
-    return [...taken, this.#api.LMSCommit('')].every(isTrue);
+    const results = Object.entries(values).map(([name, value]) =>
+      this.#api.LMSSetValue(name, value),
+    );
+    return [...results, this.#api.LMSCommit('')].every(isTrue);
   }
 
   close(): void {

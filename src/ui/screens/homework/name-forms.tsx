@@ -3,9 +3,9 @@
 import { useState, type ReactNode } from 'react';
 import { assignmentTitle, type Assignment, type Task } from '../../../grading/assignment.ts';
 import { NAME_MAX } from '../../../grading/hand-in.ts';
-import { taskTitle } from '../../../grading/own-rule.ts';
+import { taskTitle } from '../../../grading/custom-rule.ts';
 import type { Renaming } from '../../../grading/rename.ts';
-import type { Sheet } from '../../../grading/sheet.ts';
+import type { ScoreSheet } from '../../../grading/score-sheet.ts';
 import { tidyName } from '../../../grading/work.ts';
 import { inLanguage } from '../../../language/authored.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -13,7 +13,7 @@ import { listed } from '../../../projections/state/format.ts';
 import { BigButton } from '../../components/big-button.tsx';
 import { Button } from '../../components/button.tsx';
 import { TextField } from '../../components/fields.tsx';
-import { correctName, namesWithWork, renamingTo, signAs, useHomework } from './homework-store.ts';
+import { correctName, namesWithWork, renamingTo, signInAs, useHomework } from './homework-store.ts';
 
 interface FieldProps {
   readonly name: string;
@@ -43,13 +43,13 @@ export function AskName({ assignment }: { readonly assignment: Assignment }): Re
     <>
       <h1 className="lesson-head">{inLanguage(title)}</h1>
       {about !== null && <p className="lesson-say">{inLanguage(about)}</p>}
-      <NameField name={name} change={setName} submit={() => signAs(name)} />
+      <NameField name={name} change={setName} submit={() => signInAs(name)} />
       <p className="desk-note">
         {t(
           'Write it as you did when you enrolled. If someone else has the same name, add your student ID or email address after it. Your clusters follow from your name, so work under another name does not count for you.',
         )}
       </p>
-      <BigButton isPrimary aria-disabled={name.trim() === ''} onClick={() => signAs(name)}>
+      <BigButton isPrimary aria-disabled={name.trim() === ''} onClick={() => signInAs(name)}>
         {t('Start')}
       </BigButton>
       {known.length > 0 && (
@@ -58,7 +58,7 @@ export function AskName({ assignment }: { readonly assignment: Assignment }): Re
             {t('Names with work in this browser')}
           </p>
           {known.map((each) => (
-            <Button key={each} onClick={() => signAs(each)}>
+            <Button key={each} onClick={() => signInAs(each)}>
               <bdi className="ellipsis">{each}</bdi>
             </Button>
           ))}
@@ -90,7 +90,7 @@ function renamingWords({ seeded, taken }: Renaming, name: string): string {
 
 interface ChangeProps {
   readonly assignment: Assignment;
-  readonly sheet: Sheet;
+  readonly sheet: ScoreSheet;
   readonly close: () => void;
 }
 
@@ -104,8 +104,8 @@ export function ChangeName({ assignment, sheet, close }: ChangeProps): ReactNode
     correctName(name);
     close();
   };
-  const makeWay = (): void => {
-    signAs('');
+  const switchStudent = (): void => {
+    signInAs('');
     close();
   };
   return (
@@ -131,7 +131,7 @@ export function ChangeName({ assignment, sheet, close }: ChangeProps): ReactNode
               name: by,
             })}
       </p>
-      <BigButton onClick={makeWay}>{t('Start as another person')}</BigButton>
+      <BigButton onClick={switchStudent}>{t('Start as another person')}</BigButton>
     </>
   );
 }

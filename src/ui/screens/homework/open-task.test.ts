@@ -4,12 +4,12 @@ import { expect, test, vi } from 'vitest';
 import { assignmentBody } from '../../../grading/assignment-link.ts';
 import { keyOf, type LessonTask } from '../../../grading/assignment.ts';
 import { scoreIn } from '../../../grading/gradebook.ts';
-import { scoreOf } from '../../../grading/sheet.ts';
+import { scoreOf } from '../../../grading/score-sheet.ts';
 import { writeWork } from '../../../grading/work.ts';
 import { assignmentWith } from '../../../testing/fixtures/class.ts';
 import { graded, markerOf } from '../../../testing/fixtures/graded.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { loadHomework, signAs, useHomework } from './homework-store.ts';
+import { loadHomework, signInAs, useHomework } from './homework-store.ts';
 import { followHomework } from './open-task.ts';
 
 // The stores start to watch other tabs as soon as they are imported.
@@ -35,7 +35,7 @@ test.each([
   async (luck, expected) => {
     const body = assignmentBody(WEEK);
     loadHomework(body);
-    signAs(luck);
+    signInAs(luck);
     const students: number[] = [];
     const teachers: number[] = [];
     for (const task of useHomework.getState().assignment!.tasks as LessonTask[]) {

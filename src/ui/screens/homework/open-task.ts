@@ -17,12 +17,12 @@ import {
   type RuleTask,
   type Task,
 } from '../../../grading/assignment.ts';
-import { creditedAnswers, judgedSoFar } from '../../../grading/lesson-credit.ts';
+import { creditedAnswers, questionsSoFar } from '../../../grading/lesson-credit.ts';
 import { earlierKeyOf, withAnswers } from '../../../grading/lesson-revision.ts';
-import type { PlayedQuestion } from '../../../grading/marks.ts';
+import type { PlayedQuestion } from '../../../grading/work-grader.ts';
 import { seededScene } from '../../../grading/names.ts';
-import { taskTitle } from '../../../grading/own-rule.ts';
-import { isSolved, type Sheet } from '../../../grading/sheet.ts';
+import { taskTitle } from '../../../grading/custom-rule.ts';
+import { isSolved, type ScoreSheet } from '../../../grading/score-sheet.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
 import type { RouteTo } from '../../navigation/route.ts';
 import {
@@ -34,7 +34,7 @@ import {
 } from '../../navigation/navigate.ts';
 import { refuseAddress } from '../../actions/cluster-screen.ts';
 import { hasThread } from '../../actions/lesson/scene-threads.ts';
-import { lendExercise } from '../../state/library/own-exercises.ts';
+import { registerExercise } from '../../state/library/custom-exercises.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
 import { useRuleWork, workOn } from '../../state/library/rule-work.ts';
 import { playScene } from '../../actions/lesson/scene-player.ts';
@@ -42,7 +42,7 @@ import { isChallengeOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { useOpenTask, type OpenTask } from '../../state/lesson/task-store.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
 import { hintsOf, useProgress } from '../../state/library/progress.ts';
-import { keepWork, loadHomework, useHomework } from './homework-store.ts';
+import { saveWork, loadHomework, useHomework } from './homework-store.ts';
 import { recheckPuzzle } from './puzzle-progress.ts';
 import { freePredictions, isBlockDone, taskAfter } from './task-progress.ts';
 
@@ -63,7 +63,7 @@ export async function followHomework(
   const tasks = assignment?.tasks ?? [];
   if (route.screen === 'assignment') {
     // The page may have been closed before an answer was graded.
-    for (const task of tasks) if (task.kind === 'lesson') settle(task);
+    for (const task of tasks) if (task.kind === 'lesson') gradeAnswers(task);
     for (const task of tasks) if (task.kind === 'puzzle') void recheckPuzzle(task);
     return;
   }
@@ -73,7 +73,7 @@ export async function followHomework(
   stopOnLeaving(visit, describeTask(assignment, task));
   // The screens of experiments and puzzles report the student's work themselves.
   if (task.kind === 'experiment' || task.kind === 'puzzle') return;
-  if (task.kind === 'rule') return stopOnLeaving(visit, watchRule(task, lendExercise(task)));
+  if (task.kind === 'rule') return stopOnLeaving(visit, watchRule(task, registerExercise(task)));
   const { by } = sheet.work;
   const before = opened.get(visit);
   const isResumed = before?.assignment === assignment && before.by === by && hasThread(visit);
@@ -99,7 +99,7 @@ function describeTask(assignment: Assignment, task: Task): () => void {
   };
 }
 
-function descriptionOf(assignment: Assignment, task: Task, sheet: Sheet): OpenTask {
+function descriptionOf(assignment: Assignment, task: Task, sheet: ScoreSheet): OpenTask {
   const blocks = blocksOf(assignment);
   const places = blocks.flatMap((block) => block.tasks.map((each) => ({ ...each, block })));
   const { number, block } = must(
@@ -145,7 +145,7 @@ function questionsIn(scene: Scene): Promise<readonly PlayedQuestion[]> {
 }
 
 /** The answers on the worksheet, if some of them have not earned credit yet. */
-function unsettled(task: LessonTask) {
+function uncreditedAnswers(task: LessonTask) {
   const { assignment, sheet } = useHomework.getState();
   const work = sheet?.work.tasks[keyOf(task)];
   const [reached = 0] = sheet?.standings[keyOf(task)] ?? [];
@@ -157,35 +157,35 @@ function unsettled(task: LessonTask) {
  * Grades the answers by running the lesson in a worker, as the gradebook does, so that an answer counts even if the
  * student leaves before seeing the result.
  */
-function settle(task: LessonTask): void {
-  if (task.answers === 'hidden' || unsettled(task) === null) return;
+function gradeAnswers(task: LessonTask): void {
+  if (task.answers === 'hidden' || uncreditedAnswers(task) === null) return;
   const count = (questions: readonly PlayedQuestion[]): void => {
-    const now = unsettled(task);
+    const now = uncreditedAnswers(task);
     if (now === null) return;
     const key = earlierKeyOf(now.work, task.scene, answerKeysFor(task, LIBRARY)) ?? questions;
     const credited = creditedAnswers(now.assignment, task, key, now.work.answers);
-    if (credited > now.reached) keepWork(task, now.work, [credited, key.length]);
+    if (credited > now.reached) saveWork(task, now.work, [credited, key.length]);
   };
   // If the worker fails, results shown on screen still count, and the next answer or visit retries.
   questionsIn(task.scene).then(count, () => played.delete(task.scene));
 }
 
-function keepRule(task: RuleTask, name: string): void {
+function saveRule(task: RuleTask, name: string): void {
   const { solved, tested, tries } = workOn(name);
   const text = solved ?? tested?.text;
   const { sheet } = useHomework.getState();
-  const kept = sheet?.work.tasks[keyOf(task)];
+  const saved = sheet?.work.tasks[keyOf(task)];
   const isNewlySolved = solved !== null && !isSolved(sheet?.standings[keyOf(task)]);
   // The editor's store changes on every keystroke, and tests after the first correct one do not count as tries.
-  const isKnown = kept?.kind === 'rule' && kept.text === text && !isNewlySolved;
+  const isKnown = saved?.kind === 'rule' && saved.text === text && !isNewlySolved;
   if (text !== undefined && !isKnown)
-    keepWork(task, { kind: 'rule', text, tries }, [Number(solved !== null), 1]);
+    saveWork(task, { kind: 'rule', text, tries }, [Number(solved !== null), 1]);
 }
 
 function watchRule(task: RuleTask, name: string): () => void {
-  keepRule(task, name);
+  saveRule(task, name);
   return useRuleWork.subscribe((works, before) => {
-    if (works[name] !== before[name]) keepRule(task, name);
+    if (works[name] !== before[name]) saveRule(task, name);
   });
 }
 
@@ -196,24 +196,24 @@ function watchLesson(assignment: Assignment, task: LessonTask): () => void {
     if (scene !== task.scene || (steps === before.steps && given === before.answers)) return;
     const { sheet } = useHomework.getState();
     const stored = sheet?.work.tasks[keyOf(task)];
-    const kept = stored?.kind === 'lesson' ? stored : null;
-    const work = withAnswers(kept, given, scene, keys);
+    const saved = stored?.kind === 'lesson' ? stored : null;
+    const work = withAnswers(saved, given, scene, keys);
     const { answers } = work;
     const { length: answered } = Object.keys(answers);
     if (answered === 0) return;
     const earlier = earlierKeyOf(work, scene, keys);
     if (earlier !== null)
-      return keepWork(task, work, [
+      return saveWork(task, work, [
         creditedAnswers(assignment, task, earlier, answers),
         earlier.length,
       ]);
-    const credited = creditedAnswers(assignment, task, judgedSoFar(task, steps), answers);
+    const credited = creditedAnswers(assignment, task, questionsSoFar(task, steps), answers);
     // Progress from an earlier revision may include questions that were removed, so `gradeAnswers` recounts it.
-    const hasMoved = kept !== null && earlierKeyOf(kept, scene, keys) !== null;
-    const [known = 0] = hasMoved ? [] : (sheet?.standings[keyOf(task)] ?? []);
+    const hasChangedRevision = saved !== null && earlierKeyOf(saved, scene, keys) !== null;
+    const [known = 0] = hasChangedRevision ? [] : (sheet?.standings[keyOf(task)] ?? []);
     const reached = Math.max(task.answers === 'hidden' ? answered : credited, known);
-    keepWork(task, work, [reached, questionCount(scene)]);
-    settle(task);
+    saveWork(task, work, [reached, questionCount(scene)]);
+    gradeAnswers(task);
   });
 }
 
@@ -226,16 +226,16 @@ function watchRuns(task: ChallengeTask, scene: Scene): () => void {
     if (attempt.actions === 0 && !isWon) return;
     // All goals can hold briefly without solving the challenge, so solving it counts as one extra goal.
     const met = attempt.goals.filter((at) => at !== null).length;
-    const keep = (exported: string): void => {
+    const save = (exported: string): void => {
       const read = readRecording(exported);
       if (!read.ok) return;
       const moment = { recording: read.recording, hash: read.hash ?? '', build: __BUILD_ID__ };
       const hints = hintsOf(useProgress.getState(), task.id);
       const run = { kind: 'challenge', revision: revisionOf(task.scene), hints, moment } as const;
-      keepWork(task, run, [met + Number(isWon), attempt.goals.length + 1]);
+      saveWork(task, run, [met + Number(isWon), attempt.goals.length + 1]);
     };
     state.live?.session
       .exportRecording()
-      .then(keep, (error: unknown) => useScene.getState().scene === scene && reportFailure(error));
+      .then(save, (error: unknown) => useScene.getState().scene === scene && reportFailure(error));
   });
 }

@@ -5,15 +5,15 @@ import { startJudges } from '../../../browser/page/judge-pool.ts';
 import { keyOf } from '../../../grading/assignment.ts';
 import type { PuzzleTask } from '../../../grading/puzzle-task.ts';
 import { HALVES } from '../../../grading/puzzle-work.ts';
-import type { Standing } from '../../../grading/sheet.ts';
+import type { TaskProgress } from '../../../grading/score-sheet.ts';
 import type { PuzzleWork, TaskWork } from '../../../grading/work.ts';
 import type { PuzzleAnswer } from '../../../puzzles/puzzle.ts';
-import { keepWork, useHomework } from './homework-store.ts';
+import { saveWork, useHomework } from './homework-store.ts';
 
 /** Caches the solved halves of each piece of work that this page has seen. */
 const solvedHalves = new WeakMap<PuzzleWork, Promise<PuzzleAnswer | null>>();
 
-const standingOf = ({ order, fix }: PuzzleAnswer): Standing => [
+const progressOf = ({ order, fix }: PuzzleAnswer): TaskProgress => [
   Number(order !== null) + Number(fix !== null),
   HALVES,
 ];
@@ -22,10 +22,10 @@ const workOn = (task: PuzzleTask): TaskWork | undefined =>
   useHomework.getState().sheet?.work.tasks[keyOf(task)];
 
 /** Needs no recheck, because the puzzle screen reports only halves that it has run. */
-export function keepAnswer(task: PuzzleTask, { order, fix }: PuzzleAnswer): void {
+export function savePuzzleAnswer(task: PuzzleTask, { order, fix }: PuzzleAnswer): void {
   const work = { kind: 'puzzle', order, fix } as const;
   solvedHalves.set(work, Promise.resolve(work));
-  keepWork(task, work, standingOf(work));
+  saveWork(task, work, progressOf(work));
 }
 
 /**
@@ -44,8 +44,8 @@ async function judgeAgain(task: PuzzleTask, work: PuzzleWork): Promise<PuzzleAns
   const { judges, end } = startJudges();
   const { isBroken, isFixed } = await judges.puzzle(task.puzzle, work).finally(end);
   const solved = { order: isBroken ? work.order : null, fix: isFixed ? work.fix : null };
-  const standing = standingOf(solved);
+  const progress = progressOf(solved);
   const [before] = useHomework.getState().sheet?.standings[keyOf(task)] ?? [];
-  if (workOn(task) === work && standing[0] !== before) keepWork(task, work, standing);
+  if (workOn(task) === work && progress[0] !== before) saveWork(task, work, progress);
   return solved;
 }

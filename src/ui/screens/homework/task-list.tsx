@@ -3,8 +3,8 @@
 import type { ReactNode } from 'react';
 import { keyOf, pointsWords, type Assignment, type Task } from '../../../grading/assignment.ts';
 import { blocksOf, type TaskBlock } from '../../../grading/blocks.ts';
-import { taskTitle } from '../../../grading/own-rule.ts';
-import type { Sheet } from '../../../grading/sheet.ts';
+import { taskTitle } from '../../../grading/custom-rule.ts';
+import type { ScoreSheet } from '../../../grading/score-sheet.ts';
 import { t } from '../../../language/translate.ts';
 import { Icon } from '../../components/icon.tsx';
 import { useNavigation } from '../../navigation/navigate.ts';
@@ -15,13 +15,13 @@ import {
   freePredictions,
   isAllFree,
   isBlockDone,
-  progressWords,
-  stateOf,
+  taskProgressWords,
+  taskStateOf,
 } from './task-progress.ts';
 
 interface Props {
   readonly assignment: Assignment;
-  readonly sheet: Sheet | null;
+  readonly sheet: ScoreSheet | null;
   readonly locked: boolean;
 }
 
@@ -59,7 +59,7 @@ export function TaskList(props: Props): ReactNode {
   );
 }
 
-function adviceAfter(block: TaskBlock, blocks: readonly TaskBlock[], sheet: Sheet): string {
+function adviceAfter(block: TaskBlock, blocks: readonly TaskBlock[], sheet: ScoreSheet): string {
   const open = blocks.find((each) => !isBlockDone(each, sheet));
   if (open === undefined) return t('That was the last one. Remember to hand in your work.');
   const { number } = open;
@@ -89,7 +89,7 @@ interface RowProps extends Props {
 }
 
 function TaskRow({ assignment, number, task, sheet, locked }: RowProps): ReactNode {
-  const state = stateOf(task, sheet);
+  const state = taskStateOf(task, sheet);
   const points = pointsWords(assignment, task);
   const numberId = `task-number-${number}`;
   return (
@@ -111,7 +111,7 @@ function TaskRow({ assignment, number, task, sheet, locked }: RowProps): ReactNo
       </span>
       <span className="mark" data-state={state}>
         {state === 'solved' && <Icon name="check" />}
-        {progressWords(assignment, task, sheet)}
+        {taskProgressWords(assignment, task, sheet)}
       </span>
     </button>
   );

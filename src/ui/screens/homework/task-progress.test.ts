@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { keyOf } from '../../../grading/assignment.ts';
 import { blocksOf } from '../../../grading/blocks.ts';
-import { emptySheet, withWork, type Sheet } from '../../../grading/sheet.ts';
+import { emptySheet, withWork, type ScoreSheet } from '../../../grading/score-sheet.ts';
 import { assignmentWith } from '../../../testing/fixtures/class.ts';
-import { blockJustDone, freePredictions, progressWords, taskAfter } from './task-progress.ts';
+import { blockJustDone, freePredictions, taskProgressWords, taskAfter } from './task-progress.ts';
 
 const WORKSHOP = assignmentWith(
   [
@@ -17,13 +17,13 @@ const WORKSHOP = assignmentWith(
 const BLOCKS = blocksOf(WORKSHOP);
 
 /** Each argument says how many of two goals the next task has reached. */
-const sheetWith = (...reached: number[]): Sheet => ({
+const sheetWith = (...reached: number[]): ScoreSheet => ({
   ...emptySheet(WORKSHOP, 'Ann'),
   standings: Object.fromEntries(reached.map((goals, i) => [keyOf(WORKSHOP.tasks[i]!), [goals, 2]])),
 });
 
 test('the next task is the next unfinished one, and never in another block', () => {
-  const after = (number: number, sheet: Sheet) => taskAfter(BLOCKS[0]!, number, sheet)?.id;
+  const after = (number: number, sheet: ScoreSheet) => taskAfter(BLOCKS[0]!, number, sheet)?.id;
   expect(after(1, sheetWith(2))).toBe('case-lost-write');
   expect(after(1, sheetWith(2, 2, 1))).toBe('keep-up');
   expect(after(3, sheetWith(2, 2, 2))).toBeUndefined();
@@ -45,8 +45,8 @@ test('only answers that must be right are marked as right or wrong', () => {
   const mystery = WORKSHOP.tasks[1]!;
   const wrong = { kind: 'lesson', answers: { question: 'wrong' } } as const;
   const sheet = withWork(sheetWith(2), keyOf(mystery), wrong, [0, 1]);
-  expect(progressWords(WORKSHOP, lesson, sheet)).toBe('Done');
-  expect(progressWords(WORKSHOP, mystery, sheet)).toBe('0 of 1 right');
-  expect(progressWords(WORKSHOP, lesson, sheetWith())).toBe('Not answered yet');
+  expect(taskProgressWords(WORKSHOP, lesson, sheet)).toBe('Done');
+  expect(taskProgressWords(WORKSHOP, mystery, sheet)).toBe('0 of 1 right');
+  expect(taskProgressWords(WORKSHOP, lesson, sheetWith())).toBe('Not answered yet');
   expect(freePredictions(assignmentWith([{ lesson: 'split-vote' }]), lesson)).toEqual([]);
 });

@@ -2,9 +2,9 @@
 
 import { keyOf, questionCount, type Assignment, type Task } from '../../../grading/assignment.ts';
 import type { TaskBlock } from '../../../grading/blocks.ts';
-import { givenIn } from '../../../grading/experiment-work.ts';
+import { responseIn } from '../../../grading/experiment-work.ts';
 import { isPrediction } from '../../../grading/lesson-credit.ts';
-import { isSolved, type Sheet } from '../../../grading/sheet.ts';
+import { isSolved, type ScoreSheet } from '../../../grading/score-sheet.ts';
 import { t } from '../../../language/translate.ts';
 
 /** Returns the ids of the steps at which a wrong answer costs nothing. */
@@ -18,33 +18,40 @@ export function freePredictions({ predictions }: Assignment, task: Task): string
 export const isAllFree = (assignment: Assignment, task: Task): boolean =>
   task.kind === 'lesson' && freePredictions(assignment, task).length === questionCount(task.scene);
 
-function answeredIn(task: Task, sheet: Sheet): number {
+function answeredIn(task: Task, sheet: ScoreSheet): number {
   const work = sheet.work.tasks[keyOf(task)];
-  if (task.kind === 'experiment') return Number(givenIn(task.experiment, work).answer !== null);
+  if (task.kind === 'experiment') return Number(responseIn(task.experiment, work).answer !== null);
   return work?.kind === 'lesson' ? Object.keys(work.answers).length : 0;
 }
 
-const isAnswered = (task: Task, sheet: Sheet): boolean =>
+const isAnswered = (task: Task, sheet: ScoreSheet): boolean =>
   answeredIn(task, sheet) === sheet.standings[keyOf(task)]?.[1];
 
 /** Only first answers count, so a task whose questions are all answered is done, right or wrong. */
-export const isDone = (task: Task, sheet: Sheet): boolean =>
+export const isDone = (task: Task, sheet: ScoreSheet): boolean =>
   isSolved(sheet.standings[keyOf(task)]) || isAnswered(task, sheet);
 
-export function stateOf(task: Task, sheet: Sheet | null): 'missing' | 'attempted' | 'solved' {
-  const standing = sheet?.standings[keyOf(task)];
-  if (standing === undefined) return 'missing';
-  return isSolved(standing) ? 'solved' : 'attempted';
+export function taskStateOf(
+  task: Task,
+  sheet: ScoreSheet | null,
+): 'missing' | 'attempted' | 'solved' {
+  const progress = sheet?.standings[keyOf(task)];
+  if (progress === undefined) return 'missing';
+  return isSolved(progress) ? 'solved' : 'attempted';
 }
 
-export function progressWords(assignment: Assignment, task: Task, sheet: Sheet | null): string {
-  const standing = sheet?.standings[keyOf(task)];
+export function taskProgressWords(
+  assignment: Assignment,
+  task: Task,
+  sheet: ScoreSheet | null,
+): string {
+  const progress = sheet?.standings[keyOf(task)];
   // Reading a lesson leaves no record, so the student may well have started it.
-  if (sheet === null || standing === undefined)
+  if (sheet === null || progress === undefined)
     return task.kind === 'lesson' ? t('Not answered yet') : t('Not started');
-  const [reached, of] = standing;
+  const [reached, of] = progress;
   if (freePredictions(assignment, task).length > 0 && isDone(task, sheet))
-    return isSolved(standing)
+    return isSolved(progress)
       ? t('Done (context: a task)')
       : t('Credit for {reached} of {total}', { reached, total: of });
   if (task.kind === 'lesson')
@@ -54,9 +61,9 @@ export function progressWords(assignment: Assignment, task: Task, sheet: Sheet |
   if (task.kind === 'experiment' && keyOf(task) in sheet.work.tasks) {
     if (!isAnswered(task, sheet)) return t('Not answered yet');
     if (task.experiment.ask.answer === null) return t('Answered (context: a question)');
-    return isSolved(standing) ? t('Right answer') : t('Wrong answer');
+    return isSolved(progress) ? t('Right answer') : t('Wrong answer');
   }
-  if (isSolved(standing))
+  if (isSolved(progress))
     return keyOf(task) in sheet.work.tasks ? t('Solved') : t('Solved in another browser');
   if (task.kind === 'puzzle' && reached > 0) return t('Half solved');
   return task.kind === 'rule' || task.kind === 'puzzle'
@@ -64,11 +71,15 @@ export function progressWords(assignment: Assignment, task: Task, sheet: Sheet |
     : t('{reached} of {count, plural, one {# goal} other {# goals}}', { reached, count: of - 1 });
 }
 
-export const isBlockDone = ({ tasks }: TaskBlock, sheet: Sheet): boolean =>
+export const isBlockDone = ({ tasks }: TaskBlock, sheet: ScoreSheet): boolean =>
   tasks.every(({ task }) => isDone(task, sheet));
 
 /** Returns the next unfinished task in the same block. The class meets between blocks, so this never crosses into the next. */
-export const taskAfter = ({ tasks }: TaskBlock, number: number, sheet: Sheet): Task | undefined =>
+export const taskAfter = (
+  { tasks }: TaskBlock,
+  number: number,
+  sheet: ScoreSheet,
+): Task | undefined =>
   tasks.find((each) => each.number > number && !isDone(each.task, sheet))?.task;
 
 /**
@@ -77,7 +88,7 @@ export const taskAfter = ({ tasks }: TaskBlock, number: number, sheet: Sheet): T
  */
 export function blockJustDone(
   blocks: readonly TaskBlock[],
-  sheet: Sheet,
+  sheet: ScoreSheet,
   lastOpened: Task | null,
 ): TaskBlock | null {
   const latest =

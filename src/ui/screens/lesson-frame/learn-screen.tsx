@@ -3,14 +3,14 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { hasManyRegions, storesOf } from '../../../projections/topics/cluster/questions.ts';
+import { hasManyRegions, storesOf } from '../../../projections/topics/cluster/selectors.ts';
 import { isSetupOp } from '../../../projections/state/samples.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Challenge } from '../../../scenes/scene-format.ts';
 import { Button } from '../../components/button.tsx';
 import { CloseButton } from '../../components/close-button.tsx';
-import { later } from '../../components/later.ts';
-import { soon } from '../../components/soon.ts';
+import { lazily } from '../../components/lazy-component.ts';
+import { deferred } from '../../components/deferred.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { openList, setMode } from '../../navigation/navigate.ts';
 import { chooseScreen } from '../../actions/cluster-screen.ts';
@@ -20,7 +20,7 @@ import {
   useInScene,
   useScene,
 } from '../../state/lesson/scene-store.ts';
-import { named, isTall } from '../../../projections/pictures/views/names.ts';
+import { resolveView, isTall } from '../../../projections/pictures/views/names.ts';
 import { useIsPast, useSessionState, useStageModel } from '../../state/cluster/live.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { useWhy } from '../../state/selection/why-store.ts';
@@ -29,36 +29,42 @@ import { useNeedsColumns, useRegionShown } from '../../state/view/regions-shown.
 import { FittedPicture } from '../../views/cluster/fitted-picture.tsx';
 import { FirstVisit } from '../first-visit/first-visit.tsx';
 import { LearnBar } from '../bars/learn-bar.tsx';
-import { useLearnTime } from '../../actions/lesson/learn-time.ts';
+import { useLessonSpeed } from '../../actions/lesson/lesson-speed.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
-import { leaveOut, Loading } from '../../components/loading.tsx';
-import { castOf } from '../../../projections/pictures/cluster/cast.ts';
+import { renderNothing, Loading } from '../../components/loading.tsx';
+import { visibleNodesOf } from '../../../projections/pictures/cluster/visible-nodes.ts';
 import { useIsRuleShown } from '../../state/selection/shown-rule.ts';
 import { RuleCover } from '../../panels/rules/rule-cover.tsx';
 
-const BrokenChip = later(() => import('../challenge/challenge-tools.tsx'), 'BrokenChip');
-const ChallengeColumn = later(() => import('../challenge/challenge-column.tsx'), 'ChallengeColumn');
-const ChallengeTools = later(() => import('../challenge/challenge-tools.tsx'), 'ChallengeTools');
-const SelectionPanel = later(
-  () => import('../../panels/selection/selection.tsx'),
+const BrokenChip = lazily(() => import('../challenge/challenge-tools.tsx'), 'BrokenChip');
+const ChallengeColumn = lazily(
+  () => import('../challenge/challenge-column.tsx'),
+  'ChallengeColumn',
+);
+const ChallengeTools = lazily(() => import('../challenge/challenge-tools.tsx'), 'ChallengeTools');
+const SelectionPanel = lazily(
+  () => import('../../panels/selection/selection-panel.tsx'),
   'SelectionPanel',
 );
-const HandInColumn = later(() => import('../challenge/hand-in-column.tsx'), 'HandInColumn');
-const HistoriesMenu = later(
+const HandInColumn = lazily(() => import('../challenge/hand-in-column.tsx'), 'HandInColumn');
+const HistoriesMenu = lazily(
   () => import('../../panels/histories/histories-menu.tsx'),
   'HistoriesMenu',
 );
-const LessonBar = later(() => import('../lesson/lesson-bar.tsx'), 'LessonBar');
-const LessonColumn = later(() => import('../lesson/lesson-column.tsx'), 'LessonColumn');
-const PictureToggle = later(() => import('../lesson/picture-toggle.tsx'), 'PictureToggle');
-const RefereeChip = later(() => import('../challenge/challenge-tools.tsx'), 'RefereeChip');
-const StoryList = later(() => import('../../panels/story/story-list.tsx'), 'StoryList');
-const WhyPanel = later(() => import('../../panels/why/why-panel.tsx'), 'WhyPanel');
-const TimeControls = later(() => import('../../panels/timeline/time-controls.tsx'), 'TimeControls');
+const LessonBar = lazily(() => import('../lesson/lesson-bar.tsx'), 'LessonBar');
+const LessonColumn = lazily(() => import('../lesson/lesson-column.tsx'), 'LessonColumn');
+const PictureToggle = lazily(() => import('../lesson/picture-toggle.tsx'), 'PictureToggle');
+const RefereeChip = lazily(() => import('../challenge/challenge-tools.tsx'), 'RefereeChip');
+const StoryList = lazily(() => import('../../panels/story/story-list.tsx'), 'StoryList');
+const WhyPanel = lazily(() => import('../../panels/why/why-panel.tsx'), 'WhyPanel');
+const TimeControls = lazily(
+  () => import('../../panels/timeline/time-controls.tsx'),
+  'TimeControls',
+);
 
-const ProgramPicture = soon(() => import('../lesson/scene-picture.tsx'), 'ProgramPicture');
-const SceneMarks = soon(() => import('../../views/highlights/scene-marks.tsx'), 'SceneMarks');
-const ScenePicture = soon(() => import('../lesson/scene-picture.tsx'), 'ScenePicture');
+const ProgramPicture = deferred(() => import('../lesson/scene-picture-view.tsx'), 'ProgramPicture');
+const SceneMarks = deferred(() => import('../../views/highlights/scene-marks.tsx'), 'SceneMarks');
+const ScenePicture = deferred(() => import('../lesson/scene-picture-view.tsx'), 'ScenePicture');
 
 const RULE = (
   <div className="learn-events learn-rule">
@@ -68,19 +74,19 @@ const RULE = (
 
 export function LearnScreen() {
   const isProgram = useScene(
-    ({ scene }) => scene?.challenge === null && named(scene.picture).view === 'calls',
+    ({ scene }) => scene?.challenge === null && resolveView(scene.picture).view === 'calls',
   );
   return isProgram ? <ProgramLesson /> : <ClusterScreen />;
 }
 
 /** The layout for a lesson that shows an external program's calls to the cluster. */
 function ProgramLesson() {
-  useLearnTime(useScene((state) => state.phase === 'running' && !state.touched));
+  useLessonSpeed(useScene((state) => state.phase === 'running' && !state.touched));
   const { phone, narrow, low } = useScreenKind();
   return (
     <Frame isTight={(sharesColumn) => phone || narrow || low || sharesColumn}>
       <Loading withScreen>
-        <ProgramPicture parts={<Parts />} />
+        <ProgramPicture parts={<PanelButtons />} />
       </Loading>
     </Frame>
   );
@@ -89,7 +95,7 @@ function ProgramLesson() {
 function ClusterScreen() {
   const scene = useScene((state) => state.scene);
   const running = useScene((state) => state.phase === 'running' && !state.touched);
-  useLearnTime(scene !== null && running);
+  useLessonSpeed(scene !== null && running);
   const { phone, narrow, low, lowPanel } = useScreenKind();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
   const challenge = useOpenChallenge();
@@ -110,13 +116,13 @@ function ClusterScreen() {
           <Loading withScreen isSmall>
             <RefereeChip />
           </Loading>
-          {!phone && <Parts />}
+          {!phone && <PanelButtons />}
         </div>
       )}
       <Loading withScreen shows={picture}>
         {scene === null ? <PlainPicture /> : <ScenePicture phone={phone} />}
       </Loading>
-      {!phone && challenge === null && <Parts />}
+      {!phone && challenge === null && <PanelButtons />}
       {challenge !== null && (
         <Loading withScreen isSmall>
           <ChallengeTools challenge={challenge} />
@@ -168,13 +174,13 @@ function Frame({ isTight, children }: FrameProps) {
           <Events />
         </Loading>
       )}
-      {phone && <Parts />}
-      <Foot timeline={timeline} phone={phone} />
+      {phone && <PanelButtons />}
+      <Footer timeline={timeline} phone={phone} />
     </div>
   );
 }
 
-function Foot({ timeline, phone }: { readonly timeline: boolean; readonly phone: boolean }) {
+function Footer({ timeline, phone }: { readonly timeline: boolean; readonly phone: boolean }) {
   const { lowPanel } = useScreenKind();
   return (
     <div className="learn-deck">
@@ -246,7 +252,7 @@ export function SceneColumn() {
  * Returns the minimum number of keys to show on each replica's card. In a small cluster it is four, so that all the
  * keys that the introductory tour uses stay visible.
  */
-const leastTilesOf = (world: World): number =>
+const minTilesOf = (world: World): number =>
   hasManyRegions(world) || storesOf(world).length > 3 ? 1 : 4;
 
 const hasWritten = (world: World): boolean =>
@@ -258,13 +264,13 @@ function PlainPicture() {
   const hasClock = useViewer((viewer) => viewer.timelineOpen);
   const isPast = useIsPast();
   const isStopped = !useSessionState().playing && !isPast && !hasClock && !phone;
-  const leastTiles = useStageModel(leastTilesOf);
+  const leastTiles = useStageModel(minTilesOf);
   const marksNews = useStageModel(hasWritten);
-  const cast = useStageModel(castOf);
+  const cast = useStageModel(visibleNodesOf);
   const isPointedAt = useScene(({ pointed }) => pointed.length > 0);
   return (
     <>
-      <Loading failed={leaveOut}>{isPointedAt && <SceneMarks />}</Loading>
+      <Loading failed={renderNothing}>{isPointedAt && <SceneMarks />}</Loading>
       <FittedPicture
         region={useNeedsColumns() ? null : region}
         detail="plain"
@@ -282,7 +288,7 @@ function PlainBar() {
   const hasHistories = useSessionState().histories.length > 1;
   return (
     <LearnBar share isCrowded={hasHistories}>
-      <Loading failed={leaveOut}>
+      <Loading failed={renderNothing}>
         <HistoriesMenu short={phone} />
       </Loading>
       <Button look="plain" icon="book" onClick={openList}>
@@ -293,7 +299,7 @@ function PlainBar() {
 }
 
 /** The buttons that switch the picture and open the timeline, the events and the workbench. */
-function Parts() {
+function PanelButtons() {
   const scene = useInScene();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
   const events = useViewer((viewer) => viewer.panelOpen);
@@ -302,7 +308,7 @@ function Parts() {
   return (
     <div className="learn-parts">
       {scene && (
-        <Loading withScreen failed={leaveOut}>
+        <Loading withScreen failed={renderNothing}>
           <PictureToggle />
         </Loading>
       )}

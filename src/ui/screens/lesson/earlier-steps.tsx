@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import type { StepDone } from '../../../scenes/scene-run.ts';
-import { sayerOf, stepWords } from '../../../scenes/scene-words.ts';
+import { sceneTextRenderer, stepWords } from '../../../scenes/scene-words.ts';
 import { backTo } from '../../actions/lesson/scene-player.ts';
 import { Icon } from '../../components/icon.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
@@ -27,7 +27,7 @@ function earlierOf(state: SceneState): readonly StepDone[] {
 }
 
 /** Whether the earlier steps are collapsed by default, because the column shares its height with the picture or a panel. */
-function useFolds(): boolean {
+function useIsCollapsible(): boolean {
   const { phone, threeColumns } = useScreenKind();
   const hasTools = useRoute((route) => route.tools === true);
   const hasPanel = useViewer((viewer) => viewer.panelOpen);
@@ -36,23 +36,23 @@ function useFolds(): boolean {
 
 export function EarlierSteps(): ReactNode {
   const state = useScene();
-  const folds = useFolds();
+  const isCollapsible = useIsCollapsible();
   // Every step change creates a new `steps` array, which collapses the list again.
-  const [unfoldedAt, setUnfoldedAt] = useState<readonly StepDone[] | null>(null);
+  const [expandedAt, setExpandedAt] = useState<readonly StepDone[] | null>(null);
   const { scene, steps } = state;
   if (scene === null) return null;
   const at = stepNumber(state);
   const earlier = earlierOf(state);
-  const isOpen = !folds || unfoldedAt === steps;
+  const isOpen = !isCollapsible || expandedAt === steps;
   const count = t('Step {at} of {steps}', { at, steps: scene.script.length });
   return (
     <>
       <div className="lesson-count">
-        {folds && earlier.length > 0 ? (
+        {isCollapsible && earlier.length > 0 ? (
           <button
             type="button"
             aria-expanded={isOpen}
-            onClick={() => setUnfoldedAt(isOpen ? null : steps)}
+            onClick={() => setExpandedAt(isOpen ? null : steps)}
           >
             {count}
             <Icon name={isOpen ? 'up' : 'down'} />
@@ -67,7 +67,9 @@ export function EarlierSteps(): ReactNode {
           ))}
         </span>
       </div>
-      {isOpen && earlier.length > 0 && <StepList scene={scene} steps={earlier} follows={!folds} />}
+      {isOpen && earlier.length > 0 && (
+        <StepList scene={scene} steps={earlier} follows={!isCollapsible} />
+      )}
     </>
   );
 }
@@ -107,7 +109,7 @@ function StepList({ scene, steps, follows }: ListProps): ReactNode {
               {i + 1}
             </button>
             <p>
-              {ask && <span>{sayerOf(scene, steps[i - 1]?.bound)(ask.question)} </span>}
+              {ask && <span>{sceneTextRenderer(scene, steps[i - 1]?.bound)(ask.question)} </span>}
               {title !== null && <strong>{title} </strong>}
               {say}
             </p>

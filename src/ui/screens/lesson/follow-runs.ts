@@ -3,7 +3,7 @@
 
 import { placeOf } from '../../../lessons/road.ts';
 import { useNavigation } from '../../navigation/navigate.ts';
-import { recall, remember } from '../../platform/memory.ts';
+import { readLocal, writeLocal } from '../../platform/web-storage.ts';
 import { useScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import { hasReachedEnd, missesOf, NEW_RUN, runAfter, type LessonRun } from './lesson-run.ts';
 import { noteAnswer, noteBegun, noteDone, noteMissed } from '../../state/library/progress.ts';
@@ -17,10 +17,10 @@ const isRun = (data: unknown): data is LessonRun =>
   isRecord(data) && isRecord(data['first']) && typeof data['hasWalked'] === 'boolean';
 
 export function followRuns(): void {
-  const stored = Object.entries(recall('sessionStorage', KEY) ?? {});
+  const stored = Object.entries(readLocal('sessionStorage', KEY) ?? {});
   const runs = new Map(stored.map(([key, data]) => [key, isRun(data) ? data : NEW_RUN]));
 
-  function look({ scene, handIn, steps, answers, phase }: SceneState): void {
+  function update({ scene, handIn, steps, answers, phase }: SceneState): void {
     if (scene === null || handIn !== null) return;
     const state = { scene, steps, answers, phase };
     const key = `${useNavigation.getState().visit} ${scene.id}`;
@@ -28,7 +28,7 @@ export function followRuns(): void {
     const run = runAfter(before, state);
     if (run !== before) {
       runs.set(key, run);
-      remember('sessionStorage', KEY, Object.fromEntries([...runs].slice(-RUNS_MAX)));
+      writeLocal('sessionStorage', KEY, Object.fromEntries([...runs].slice(-RUNS_MAX)));
     }
     if (run.hasWalked && steps.length > 1 && placeOf(scene.id)?.stop) noteBegun(scene.id);
     const misses = missesOf(run, state);
@@ -42,7 +42,7 @@ export function followRuns(): void {
 
   useScene.subscribe((now, before) => {
     const fields = ['steps', 'answers', 'phase'] as const;
-    if (fields.some((field) => now[field] !== before[field])) look(now);
+    if (fields.some((field) => now[field] !== before[field])) update(now);
   });
-  look(useScene.getState());
+  update(useScene.getState());
 }

@@ -7,7 +7,7 @@ import { useRoute } from '../../navigation/navigate.ts';
 import { teachersPageName } from '../../navigation/page-names.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
-import { backToTour, listOf, wayTo } from '../../actions/lesson/item-list.ts';
+import { backToTour, listOf, linkTo } from '../../actions/lesson/exit-links.ts';
 import { LearnBar } from '../bars/learn-bar.tsx';
 
 export function LessonBar() {
@@ -20,7 +20,7 @@ export function LessonBar() {
   const back =
     table === undefined
       ? (backToTour(place) ?? listOf(place, { screen }))
-      : wayTo(teachersPageName(table), {
+      : linkTo(teachersPageName(table), {
           screen: 'teachers',
           page: table,
         });

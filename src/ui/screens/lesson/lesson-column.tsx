@@ -2,11 +2,11 @@
 // an alternative run (a world) in which another answer is right. The primary button is always the next thing to do.
 
 import { useEffect, useLayoutEffect, useRef, type ReactNode } from 'react';
-import type { Ask, Option, Scene, Step } from '../../../scenes/scene-format.ts';
+import type { SceneQuestion, SceneOption, Scene, SceneStep } from '../../../scenes/scene-format.ts';
 import type { StepDone, StepFailed } from '../../../scenes/scene-run.ts';
-import { sayerOf, sceneTitle, stepWords } from '../../../scenes/scene-words.ts';
+import { sceneTextRenderer, sceneTitle, stepWords } from '../../../scenes/scene-words.ts';
 import { ruleLinkOf } from '../../../scenes/rule-link.ts';
-import { rulesSwitchedIn, worldLinkOf } from '../../../scenes/step-decision.ts';
+import { rulesSwitchedIn, alternativeRuleLink } from '../../../scenes/step-decision.ts';
 import { mainText } from '../../../language/authored.ts';
 import { t } from '../../../language/translate.ts';
 import { capital } from '../../../projections/state/format.ts';
@@ -16,9 +16,9 @@ import { Icon } from '../../components/icon.tsx';
 import { Phrased } from '../../components/phrased.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
-import { listenToPages } from './page-keys.ts';
-import { optionKeys } from '../../actions/lesson/sayings.ts';
-import { answer, backTo, nextStep, playWorld } from '../../actions/lesson/scene-player.ts';
+import { listenToPageKeys } from './page-keys.ts';
+import { optionKeys } from '../../actions/lesson/slide-text.ts';
+import { submitAnswer, backTo, nextStep, playWorld } from '../../actions/lesson/scene-player.ts';
 import { useScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import { useAwaitsOrder } from '../../state/lesson/found-orders.ts';
 import { useOpenTask } from '../../state/lesson/task-store.ts';
@@ -26,17 +26,17 @@ import { EarlierSteps } from './earlier-steps.tsx';
 import { LinkNote } from './link-note.tsx';
 import { CloseTools } from '../bars/close-tools.tsx';
 import { BrokenPrinciple, NamedRule, Principle } from './lesson-rule.tsx';
-import { LessonTurns } from './lesson-turns.tsx';
+import { LessonButtons } from './lesson-buttons.tsx';
 import { StoryTools } from './story-tools.tsx';
-import { Marked } from './marked.tsx';
+import { MarkedText } from './marked-sentence.tsx';
 import { TryIt } from './try-it.tsx';
-import { useDoing } from '../../state/lesson/step-doing.ts';
+import { useStepCaption } from '../../state/lesson/step-caption.ts';
 
 export function LessonColumn() {
   const state = useScene();
   const { scene, steps } = state;
   const awaitsOrder = useAwaitsOrder();
-  useEffect(() => listenToPages(), []);
+  useEffect(() => listenToPageKeys(), []);
   if (scene === null) return null;
   return (
     <section
@@ -48,9 +48,12 @@ export function LessonColumn() {
     >
       <EarlierSteps />
       <LinkNote />
-      <Said {...state} />
+      <LessonText {...state} />
       <CloseTools />
-      <LessonTurns state={state} isQuiet={awaitsOrder || worldOfOwnAnswer(state) !== undefined} />
+      <LessonButtons
+        state={state}
+        isQuiet={awaitsOrder || chosenAlternative(state) !== undefined}
+      />
     </section>
   );
 }
@@ -59,8 +62,8 @@ export function LessonColumn() {
  * Renders the lesson's current text, or a short caption while a step plays. The caption's box keeps the height of the
  * previous text, so that neither the picture nor the buttons jump.
  */
-function Said(state: SceneState): ReactNode {
-  const doing = useDoing();
+function LessonText(state: SceneState): ReactNode {
+  const doing = useStepCaption();
   const ref = useRef<HTMLDivElement>(null);
   const height = useRef(0);
   useLayoutEffect(() => {
@@ -70,19 +73,19 @@ function Said(state: SceneState): ReactNode {
   });
   return (
     <div className="lesson-words" role="status" aria-live="polite" ref={ref}>
-      {doing === null ? <Words {...state} /> : <p className="lesson-say">{doing}</p>}
+      {doing === null ? <StepText {...state} /> : <p className="lesson-say">{doing}</p>}
     </div>
   );
 }
 
-function Words(state: SceneState) {
+function StepText(state: SceneState) {
   const { scene, steps, phase, asking, failure, touched, world, answers } = state;
   const step = steps.at(-1);
   const next = scene?.script[steps.length];
   if (scene === null) return null;
   if (failure !== null) return <Failed failure={failure} steps={steps} />;
   if (touched) return <Exploring at={Math.max(1, steps.length)} asking={asking} />;
-  if (world !== null) return <World {...state} />;
+  if (world !== null) return <AlternativeRun {...state} />;
   if (phase === 'coming' && step === undefined)
     return <p className="lesson-say">{t('The lesson’s cluster is starting.')}</p>;
   if (next?.ask && (asking || phase === 'running'))
@@ -98,7 +101,7 @@ function Words(state: SceneState) {
         </h2>
       )}
       <p className="lesson-say">
-        <Marked text={source?.say ?? ''} bound={step?.bound ?? {}} />
+        <MarkedText text={source?.say ?? ''} bound={step?.bound ?? {}} />
         <NamedRule />
       </p>
       <TryIt />
@@ -114,13 +117,21 @@ function premiseOf({ steps }: SceneState): StepDone | null {
 }
 
 /** Returns a function that fills in a text's placeholders with the values bound up to this step. */
-const sayer = (scene: Scene | null, step: StepDone | null | undefined) =>
-  sayerOf(scene ?? { id: '' }, step?.bound);
+const textFormatter = (scene: Scene | null, step: StepDone | null | undefined) =>
+  sceneTextRenderer(scene ?? { id: '' }, step?.bound);
 
-function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: StepDone | null }) {
+function Question({
+  step,
+  ask,
+  premise,
+}: {
+  step: SceneStep;
+  ask: SceneQuestion;
+  premise: StepDone | null;
+}) {
   const { scene, answers, steps } = useScene();
   const asking = useScene((state) => state.asking && !state.predicted);
-  const say = sayer(scene, steps.at(-1));
+  const say = textFormatter(scene, steps.at(-1));
   useAnswerKeys(ask, asking);
   const chosen = answers[step.id];
   const task = useOpenTask();
@@ -130,7 +141,7 @@ function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: StepD
       {premise !== null && (
         <p className="lesson-premise">
           {premise.texts.title && <strong>{say(premise.texts.title)} </strong>}
-          <Marked text={scene?.script[steps.length - 1]?.say ?? ''} bound={premise.bound} />
+          <MarkedText text={scene?.script[steps.length - 1]?.say ?? ''} bound={premise.bound} />
         </p>
       )}
       <h2 className="lesson-head">
@@ -145,7 +156,7 @@ function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: StepD
             data-chosen={chosen === option.id || undefined}
             data-passed={(step.action && !asking && chosen && chosen !== option.id) || undefined}
             disabled={!asking}
-            onClick={() => answer(option.id)}
+            onClick={() => submitAnswer(option.id)}
           >
             <strong>{say(option.text)}</strong>
             {option.note !== null && <span>{say(option.note)}</span>}
@@ -162,7 +173,7 @@ function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: StepD
             look="link"
             className="lesson-show"
             aria-describedby={isGraded ? 'lesson-cost' : undefined}
-            onClick={() => answer(null)}
+            onClick={() => submitAnswer(null)}
           >
             {t('Show me the answer')}
           </Button>
@@ -180,19 +191,19 @@ function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: StepD
 }
 
 /** Lets the reader answer with the key shown beside each option. These keys override the cluster's shortcuts. */
-function useAnswerKeys(ask: Ask, asking: boolean): void {
+function useAnswerKeys(ask: SceneQuestion, asking: boolean): void {
   useEffect(() => {
     if (!asking) return undefined;
     return listenToKeys('answers', (event) => {
       if (hasModifier(event) || isInside(event, FIELDS)) return null;
       const option = ask.options[optionKeys(ask).indexOf(event.key)];
-      return option === undefined ? null : () => answer(option.id);
+      return option === undefined ? null : () => submitAnswer(option.id);
     });
   }, [ask, asking]);
 }
 
 /** Returns the wrong option that the reader just chose, if it has an alternative run (`world`) in which it is right. */
-function worldOfOwnAnswer({ scene, steps, answers }: SceneState): Option | undefined {
+function chosenAlternative({ scene, steps, answers }: SceneState): SceneOption | undefined {
   const step = steps.at(-1);
   const chosen = step && answers[step.id];
   const options = chosen === step?.answer ? [] : scene?.script[steps.length - 1]?.ask?.options;
@@ -201,7 +212,7 @@ function worldOfOwnAnswer({ scene, steps, answers }: SceneState): Option | undef
 
 interface AnswerProps {
   readonly state: SceneState;
-  readonly ask: Ask;
+  readonly ask: SceneQuestion;
   readonly chosen: string | null;
 }
 
@@ -210,11 +221,11 @@ function Answer({ state, ask, chosen }: AnswerProps) {
   if (step === undefined) return null;
   const own = ask.options.find(({ id }) => id === chosen);
   const right = chosen === step.answer;
-  const say = sayer(state.scene, step);
+  const say = textFormatter(state.scene, step);
   const title = say(step.texts.title ?? '');
   const reply = (right ? null : own?.why) ?? state.scene?.script[state.steps.length - 1]?.say;
-  const wanted = worldOfOwnAnswer(state);
-  const other = wanted ?? ask.options.find(({ world }) => world !== null);
+  const chosenOption = chosenAlternative(state);
+  const other = chosenOption ?? ask.options.find(({ world }) => world !== null);
   return (
     <>
       <p className="lesson-asked">{say(ask.question)}</p>
@@ -238,18 +249,18 @@ function Answer({ state, ask, chosen }: AnswerProps) {
         </p>
       )}
       <p className="lesson-say">
-        <Marked text={reply ?? ''} bound={step.bound} />
+        <MarkedText text={reply ?? ''} bound={step.bound} />
       </p>
       <TryIt />
       {ask.rule !== null && <Principle text={say(ask.rule)} link={ruleLinkOf(ask)} />}
-      {other !== undefined && <PlayWorld option={other} primary={wanted !== undefined} />}
+      {other !== undefined && <PlayWorld option={other} primary={chosenOption !== undefined} />}
     </>
   );
 }
 
-function PlayWorld({ option, primary }: { option: Option; primary: boolean }) {
+function PlayWorld({ option, primary }: { option: SceneOption; primary: boolean }) {
   const { scene, steps } = useScene();
-  const say = sayer(scene, steps.at(-1));
+  const say = textFormatter(scene, steps.at(-1));
   const isRule = option.world?.script.some((step) => rulesSwitchedIn(step.do).length > 0);
   return (
     <button
@@ -272,12 +283,12 @@ function PlayWorld({ option, primary }: { option: Option; primary: boolean }) {
   );
 }
 
-function World({ scene, steps, world }: SceneState) {
+function AlternativeRun({ scene, steps, world }: SceneState) {
   const ask = scene?.script[steps.length - 1]?.ask ?? null;
   const step = world?.step ?? null;
   const option = ask?.options.find(({ id }) => id === world?.option);
-  const link = ask && option?.world ? worldLinkOf(ask, option.world) : null;
-  const say = sayer(scene, step ?? steps.at(-1));
+  const link = ask && option?.world ? alternativeRuleLink(ask, option.world) : null;
+  const say = textFormatter(scene, step ?? steps.at(-1));
   if (step === null)
     return (
       <p className="lesson-say">
@@ -290,7 +301,7 @@ function World({ scene, steps, world }: SceneState) {
         <Phrased text={say(step.texts.title ?? '')} />
       </h2>
       <p className="lesson-say">
-        <Marked text={option?.world?.script.at(-1)?.say ?? ''} bound={step.bound} />
+        <MarkedText text={option?.world?.script.at(-1)?.say ?? ''} bound={step.bound} />
       </p>
       {link !== null && ask?.rule && <BrokenPrinciple text={say(ask.rule)} link={link} />}
       <BigButton isPrimary hasArrow onClick={nextStep}>

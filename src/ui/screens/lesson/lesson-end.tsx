@@ -2,7 +2,7 @@
 // lesson.
 
 import { t } from '../../../language/translate.ts';
-import { isBookend, placeOf, ROAD, type ItemPlace } from '../../../lessons/road.ts';
+import { isOpeningOrClosing, placeOf, ROAD, type ItemPlace } from '../../../lessons/road.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { useRoute } from '../../navigation/navigate.ts';
@@ -13,24 +13,24 @@ import {
   isFromTeacher,
   itemAfter,
   listOf,
-  useWayAfterTask,
-  wayTo,
-  type Way,
-} from '../../actions/lesson/item-list.ts';
+  useLinkAfterTask,
+  linkTo,
+  type NavLink,
+} from '../../actions/lesson/exit-links.ts';
 
-function wordsBetween(place: ItemPlace, next: ItemPlace): string {
+function nextLabel(place: ItemPlace, next: ItemPlace): string {
   if (place.kind === 'opening') return t('See what TiKV does');
   if (next.kind === 'closing') return t('Try to break TiKV');
   if (next.kind === 'opening') return t('Next chapter');
   return next.kind === 'drill' ? t('Next drill') : t('Next lesson');
 }
 
-function wayOn(place: ItemPlace | null, screen: Route['screen']): Way {
+function nextLinkOf(place: ItemPlace | null, screen: Route['screen']): NavLink {
   const { go } = listOf(place, { screen });
   if (place === null)
     return { words: isFromTeacher(screen) ? t('Pick the next lesson') : t('Your lessons'), go };
   const next = itemAfter(place);
-  if (next !== null) return wayTo(wordsBetween(place, next), { screen: 'scene', source: next.id });
+  if (next !== null) return linkTo(nextLabel(place, next), { screen: 'scene', source: next.id });
   if (place.kind === 'drill') return { words: t('All drills'), go };
   return { words: ROAD.includes(place) ? t('Back to the course') : t('Pick the next lesson'), go };
 }
@@ -40,10 +40,10 @@ export function SkipLink() {
   const place = useScene(({ scene, steps }) =>
     scene !== null && steps.length < scene.script.length ? placeOf(scene.id) : null,
   );
-  if (screen !== 'scene' || place === null || !isBookend(place)) return null;
+  if (screen !== 'scene' || place === null || !isOpeningOrClosing(place)) return null;
   const skip = (): void => {
     noteBegun(place.id);
-    wayOn(place, screen).go();
+    nextLinkOf(place, screen).go();
   };
   return (
     <Button look="link" className="lesson-skip" onClick={skip}>
@@ -54,7 +54,7 @@ export function SkipLink() {
 
 export function LessonEnd({ id, look }: { readonly id: string; readonly look: string }) {
   const screen = useRoute((route) => route.screen);
-  const { words, go } = useWayAfterTask() ?? wayOn(placeOf(id), screen);
+  const { words, go } = useLinkAfterTask() ?? nextLinkOf(placeOf(id), screen);
   return (
     <button type="button" className={look} onClick={go}>
       <strong>{words}</strong>

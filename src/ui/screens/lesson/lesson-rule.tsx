@@ -11,12 +11,12 @@ import { ruleLinkOf } from '../../../scenes/rule-link.ts';
 import type { RuleLink, Scene } from '../../../scenes/scene-format.ts';
 import type { StepDone } from '../../../scenes/scene-run.ts';
 import { forkOf } from '../../../scenes/scene-try.ts';
-import { sayerOf, stepWords } from '../../../scenes/scene-words.ts';
+import { sceneTextRenderer, stepWords } from '../../../scenes/scene-words.ts';
 import { stepDecision } from '../../../scenes/step-decision.ts';
-import { askedAt } from '../../actions/why-answer.ts';
+import { queryAt } from '../../actions/why-answer.ts';
 import { useScreenKind } from '../../components/use-size.ts';
-import { Terms } from '../../panels/glossary/terms.tsx';
-import { ShowRule } from '../../panels/rules/show-rule.tsx';
+import { Terms } from '../../panels/glossary/term-popover.tsx';
+import { ShowRuleButton } from '../../panels/rules/show-rule-button.tsx';
 import { useLive } from '../../state/cluster/live.ts';
 import { pictureShown, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
 
@@ -102,11 +102,11 @@ function linkNamedAt({ id, cluster, script }: Scene, step: number): RuleLink | n
  * Shows the button that opens a question's rule in presentation mode, once the answer is revealed. The button goes in
  * the toolbar, because a presentation omits the principle that it usually sits beside.
  */
-export function RuleInTalk(): ReactNode {
+export function PresentationRuleButton(): ReactNode {
   const { scene, steps, phase, asking, world } = useScene();
   const ask = scene?.script[steps.length - 1]?.ask;
   if (scene === null || !ask?.rule || phase !== 'standing' || asking || world !== null) return null;
-  const say = sayerOf(scene, steps.at(-1)?.bound ?? {});
+  const say = sceneTextRenderer(scene, steps.at(-1)?.bound ?? {});
   return <RuleButton text={say(ask.rule)} link={ruleLinkOf(ask)} look="small" />;
 }
 
@@ -119,10 +119,10 @@ function RuleButton({ text, link, look = 'text', statesRule = true }: ButtonProp
   const live = useLive();
   if (link === null) return null;
   const decision = (): Decision => {
-    const asked = askedAt(live, live.source.live, live.source.liveAt());
+    const asked = queryAt(live, live.source.live, live.source.liveAt());
     return stepDecision(asked, link, stepsPlayed(useScene.getState()));
   };
-  return <ShowRule decision={decision} sentence={text} statesRule={statesRule} look={look} />;
+  return <ShowRuleButton decision={decision} sentence={text} statesRule={statesRule} look={look} />;
 }
 
 /**

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
-import { FIRST_STEP, ownLessonLink } from '../../../testing/fixtures/own-lesson.ts';
+import { FIRST_STEP, customLessonLink } from '../../../testing/fixtures/custom-lesson.ts';
 import {
   headlineOf,
   lastCommands,
@@ -11,7 +11,7 @@ import {
 } from '../../../testing/dom/learner-page.ts';
 
 const openLesson = (place = ''): Promise<DomPage> =>
-  openPage(`?storage=memory${place}${ownLessonLink()}`);
+  openPage(`?storage=memory${place}${customLessonLink()}`);
 const wordsOf = (page: DomPage): string => page.text(page.css('.lesson-words'));
 
 test.each([
@@ -19,7 +19,7 @@ test.each([
   [{ edition: 6 }, '', 6],
   [{ edition: 6 }, '&edition=4', 4],
 ])('a lesson with %j and the address “%s” stays in edition %i', async (fields, query, edition) => {
-  const page = await openPage(`?storage=memory&step=1${query}${ownLessonLink(fields)}`);
+  const page = await openPage(`?storage=memory&step=1${query}${customLessonLink(fields)}`);
   await page.run('put bob 1', 'wait 1s');
   const recording = await page.lab.export();
   expect(JSON.parse(recording)).toMatchObject({ edition });
@@ -194,7 +194,7 @@ test('a true story offers the detective’s tools once the harm is done', async 
 test('a changed lesson replaces the stored one with its id, unless the visitor keeps both', async () => {
   const first = await openLesson();
   const localStorage = Object.fromEntries(Object.entries<string>(first.window.localStorage));
-  const page = await openPage(`?storage=memory${ownLessonLink({ title: 'Who is up?' })}`, {
+  const page = await openPage(`?storage=memory${customLessonLink({ title: 'Who is up?' })}`, {
     localStorage,
   });
   const titles = (): string[] =>
@@ -210,7 +210,9 @@ test('a changed lesson replaces the stored one with its id, unless the visitor k
 
 test('a step that fails names its expectation, and leads back to the step before it', async () => {
   const wrong = { id: 'wrong', expect: "leader('r1') == 's2'", say: 'S2 leads.' };
-  const page = await openPage(`?storage=memory${ownLessonLink({ script: [FIRST_STEP, wrong] })}`);
+  const page = await openPage(
+    `?storage=memory${customLessonLink({ script: [FIRST_STEP, wrong] })}`,
+  );
   await page.press('{PageDown}');
   expect(wordsOf(page)).toMatch(/Step wrong failed.*== 's2'.*leader\('r1'\) is .?s1/i);
 

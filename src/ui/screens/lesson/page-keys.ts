@@ -12,25 +12,25 @@ function forward(): void {
   if (!asking || predicted || touched || routeNow().screen !== 'task') nextStep();
 }
 
-const TURNS: Readonly<Record<string, () => void>> = {
+const KEY_ACTIONS: Readonly<Record<string, () => void>> = {
   PageDown: forward,
   ArrowRight: forward,
   PageUp: previousStep,
   ArrowLeft: previousStep,
 };
 
-const TAKEN = `${FIELDS}, [role="menu"], [role="listbox"], [role="slider"], [role="tablist"], [role="radiogroup"], [role="tree"], [role="grid"]`;
+const KEY_HANDLING_WIDGETS = `${FIELDS}, [role="menu"], [role="listbox"], [role="slider"], [role="tablist"], [role="radiogroup"], [role="tree"], [role="grid"]`;
 
 /** Clicking a store or a square leaves the focus in the picture, but the remote's page keys must still work. */
 // Untranslated: These are a key name prefix and a selector.
-const isTaken = (event: KeyboardEvent): boolean =>
-  isInside(event, TAKEN) &&
+const isHandledByWidget = (event: KeyboardEvent): boolean =>
+  isInside(event, KEY_HANDLING_WIDGETS) &&
   !(event.key.startsWith('Page') && isInside(event, '.cluster-table, .squares'));
 
 /** Listens until the returned function is called. */
-export const listenToPages = (): (() => void) =>
+export const listenToPageKeys = (): (() => void) =>
   listenToKeys('lesson', (event) => {
     if (event.defaultPrevented || hasModifier(event) || event.shiftKey) return null;
-    if (useScene.getState().scene === null || isTaken(event)) return null;
-    return TURNS[event.key] ?? null;
+    if (useScene.getState().scene === null || isHandledByWidget(event)) return null;
+    return KEY_ACTIONS[event.key] ?? null;
   });

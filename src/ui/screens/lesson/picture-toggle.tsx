@@ -15,9 +15,9 @@ export function PictureToggle(): ReactNode {
   const { scene } = state;
   if (scene === null || figureStepFor(scene, undefined) === undefined) return null;
   const toggle = (): void => {
-    const isOwn = replacesCluster(pictureOf(scene, stepShown(state))) !== isFigure;
+    const isDefault = replacesCluster(pictureOf(scene, stepShown(state))) !== isFigure;
     // Returning to the step's default picture clears the override, so later steps choose their own again.
-    setScene({ shows: isOwn ? null : isFigure ? 'cluster' : 'figure' });
+    setScene({ shows: isDefault ? null : isFigure ? 'cluster' : 'figure' });
     setViewer({ view: null });
   };
   return (

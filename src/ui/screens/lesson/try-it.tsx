@@ -2,7 +2,7 @@
 // afterward.
 
 import { t } from '../../../language/translate.ts';
-import { isFigure, named } from '../../../projections/pictures/views/names.ts';
+import { isFigure, resolveView } from '../../../projections/pictures/views/names.ts';
 import { backTo } from '../../actions/lesson/scene-player.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
@@ -15,7 +15,7 @@ export function TryIt() {
   const words = useScene(tryWords);
   const { steps, moves, isAchieved } = useScene();
   const view = useView();
-  const hasHandles = useScene((state) => named(pictureShown(state)).handles !== undefined);
+  const hasHandles = useScene((state) => resolveView(pictureShown(state)).handles !== undefined);
   const hasTools = useRoute((route) => route.tools === true);
   if (words === null || !(hasHandles ? !hasTools : isFigure(view))) return null;
   return (

@@ -4,7 +4,7 @@ import { useLayoutEffect, type ReactNode } from 'react';
 import { perform } from '../../actions/table/action.ts';
 import { Button } from '../../components/button.tsx';
 import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
-import { useSuggestion } from '../../panels/story/next-step.tsx';
+import { useSuggestion } from '../../panels/story/next-step-buttons.tsx';
 import { useLive } from '../../state/cluster/live.ts';
 
 /** A focused control handles Enter itself. */

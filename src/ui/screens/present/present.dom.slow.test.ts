@@ -1,8 +1,8 @@
 // @ci
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';
-import { desk, parameter } from '../../../testing/dom/teachers-desk.ts';
-import { ownLessonLink } from '../../../testing/fixtures/own-lesson.ts';
+import { teacherOptions, parameter } from '../../../testing/dom/teacher-fixtures.ts';
+import { customLessonLink } from '../../../testing/fixtures/custom-lesson.ts';
 
 test('any key ends a black screen without turning the slide, and the spotlight follows the pointer', async () => {
   const page = await openPage('?slides=raft-90&slide=break&present&storage=memory');
@@ -34,7 +34,7 @@ test('any key ends a black screen without turning the slide, and the spotlight f
 });
 
 test('a number or a click marks the class’s choice, and only the next press runs the step', async () => {
-  const page = await openPage('?scene=quiz&question=2&present&storage=memory', desk());
+  const page = await openPage('?scene=quiz&question=2&present&storage=memory', teacherOptions());
   await page.press('2');
   expect(page.texts('.present-words [data-chosen]')).toEqual(['[2] No']);
   await page.click('[1] Yes');
@@ -70,7 +70,7 @@ test('a presented workbench takes faults and the suggested step from the keyboar
 });
 
 test('a talk shows a step’s words before its question, and returns from exploring', async () => {
-  const page = await openPage(`?present&storage=memory${ownLessonLink()}`);
+  const page = await openPage(`?present&storage=memory${customLessonLink()}`);
   for (const [keys, words] of [
     [' ', 'S3 is down.'],
     ['{ArrowRight}', 'How many are up?'],

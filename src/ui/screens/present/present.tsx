@@ -5,11 +5,11 @@ import { t } from '../../../language/translate.ts';
 import {
   familyOf,
   isFigure,
-  named,
+  resolveView,
   replacesCluster,
 } from '../../../projections/pictures/views/names.ts';
-import { toolActions } from '../../actions/table/hand-actions.ts';
-import { touch } from '../../actions/touch.ts';
+import { toolActions } from '../../actions/table/tool-actions.ts';
+import { applyTool } from '../../actions/apply-tool.ts';
 import { usePinned, useView } from '../../state/view/use-view.ts';
 import { isEmbedded, useRoute } from '../../navigation/navigate.ts';
 import type { Box } from '../../drawing/geometry.ts';
@@ -17,7 +17,7 @@ import { useSize, type Size } from '../../components/use-size.ts';
 import { ActionButton } from '../../views/controls/action-button.tsx';
 import { Chip } from '../../views/highlights/chip.tsx';
 import { useNarration } from '../../state/view/use-narration.ts';
-import { useLearnTime } from '../../actions/lesson/learn-time.ts';
+import { useLessonSpeed } from '../../actions/lesson/lesson-speed.ts';
 import { SceneMarks } from '../../views/highlights/scene-marks.tsx';
 import {
   isQuestionOpen,
@@ -28,27 +28,27 @@ import {
 import { useIsPast, useLive, useSessionState, type Live } from '../../state/cluster/live.ts';
 import { Loading } from '../../components/loading.tsx';
 import { BothDesigns, useEndedClosing } from '../designs/use-closing.ts';
-import { WallPicture } from './wall-picture.tsx';
+import { ProjectorPicture } from './projector-picture.tsx';
 import {
   arrangeFigure,
   arrangeKeys,
   CORNER_WORDS,
-  fitted,
+  fitFonts,
   LINE_GAP,
   LINE_HEIGHT,
-  type Saying,
+  type SlideText,
   unitOf,
 } from '../../actions/lesson/present-layout.ts';
-import { sayingOf } from '../../actions/lesson/sayings.ts';
+import { slideTextOf } from '../../actions/lesson/slide-text.ts';
 import { joinDeck } from '../../actions/lesson/deck.ts';
 import { isAtEnd } from '../../actions/lesson/deck-turns.ts';
 import { HeadlineStep } from './headline-step.tsx';
-import { TalkControls } from './talk-controls.tsx';
-import { choose, useTalk } from '../../actions/lesson/talk.ts';
-import { step } from '../../actions/lesson/talk-steps.ts';
+import { PresentationControls } from './presentation-controls.tsx';
+import { chooseOption, usePresentation } from '../../actions/lesson/presentation.ts';
+import { step } from '../../actions/lesson/presentation-steps.ts';
 import { demoViewOf, select, useViewer } from '../../state/selection/viewer-store.ts';
 import { View } from '../../views/view-components.tsx';
-import { useDoing } from '../../state/lesson/step-doing.ts';
+import { useStepCaption } from '../../state/lesson/step-caption.ts';
 import { tryWords } from '../../state/lesson/try-words.ts';
 import { RuleCover } from '../../panels/rules/rule-cover.tsx';
 import { useIsRuleShown } from '../../state/selection/shown-rule.ts';
@@ -58,7 +58,7 @@ export function Present() {
   const isOnSlide = useRoute(({ screen }) => screen === 'slides');
   const isRule = useIsRuleShown();
   const { scene, phase, hastens } = useScene();
-  useLearnTime(phase === 'running');
+  useLessonSpeed(phase === 'running');
   return (
     <main
       className="present stage"
@@ -69,14 +69,14 @@ export function Present() {
       onClick={dropClickedFocus}
     >
       <SceneMarks isAlone />
-      {size !== null && size.height > 0 && <Wall size={size} />}
-      <Foot isAlone={!isOnSlide && !isEmbedded()} />
+      {size !== null && size.height > 0 && <ProjectedView size={size} />}
+      <Footer isAlone={!isOnSlide && !isEmbedded()} />
       {isRule && (
         <div className="present-rule">
           <RuleCover />
         </div>
       )}
-      {!isOnSlide && <OwnControls />}
+      {!isOnSlide && <StandaloneControls />}
     </main>
   );
 }
@@ -88,17 +88,17 @@ function dropClickedFocus({ currentTarget, detail }: MouseEvent): void {
 }
 
 /** The controls for a lesson or cluster presented alone. Workshop plan slides have their own, which persist across lessons. */
-function OwnControls(): ReactNode {
+function StandaloneControls(): ReactNode {
   const live = useLive();
   const isFree = !useInScene();
   const kill = isFree && toolActions().find(({ id }) => id === 'stop-start');
   useLayoutEffect(() => joinDeck(live), [live]);
   useLayoutEffect(() => applyToolsToSelection(live), [live]);
   return (
-    <TalkControls turn={(way) => step(live, way)}>
+    <PresentationControls turn={(way) => step(live, way)}>
       {isFree && <HeadlineStep />}
       {kill && <ActionButton look="small" aria-keyshortcuts={kill.shortcut} action={kill} />}
-    </TalkControls>
+    </PresentationControls>
   );
 }
 
@@ -110,21 +110,22 @@ const applyToolsToSelection = (live: Live): (() => void) =>
   useViewer.subscribe(({ tool, selection }, before) => {
     if (tool === null || tool === before.tool || selection?.type !== 'node') return;
     select(null);
-    touch(live, { type: 'node', node: selection.node });
+    applyTool(live, { type: 'node', node: selection.node });
   });
 
-function Wall({ size }: { size: Size }) {
+function ProjectedView({ size }: { size: Size }) {
   const pinned = usePinned();
   const scene = useScene();
-  const { chosen } = useTalk();
+  const { chosen } = usePresentation();
   const view = useView();
   const isDemo = useViewer(demoViewOf) !== null;
   const { what, then } = useNarration(view === 'steps');
   const live = { head: what, lines: then === null ? [] : [then] };
   // A step's text describes the lesson's original run, so it is replaced once the user has dragged a handle.
-  const instead = useDoing() ?? (scene.moves.length > 0 ? tryWords(scene) : null);
-  const own = instead === null ? sayingOf(scene, chosen, live) : { head: null, lines: [instead] };
-  const saying: Saying = scene.headline === null ? own : { head: scene.headline, lines: [] };
+  const instead = useStepCaption() ?? (scene.moves.length > 0 ? tryWords(scene) : null);
+  const own =
+    instead === null ? slideTextOf(scene, chosen, live) : { head: null, lines: [instead] };
+  const saying: SlideText = scene.headline === null ? own : { head: scene.headline, lines: [] };
   const closing = useEndedClosing();
   if (closing !== null && !isDemo && scene.headline === null)
     return (
@@ -134,12 +135,12 @@ function Wall({ size }: { size: Size }) {
     );
   const unit = unitOf(size);
   const isChosen = scene.scene === null || isDemo || isFigure(view);
-  const name = isChosen ? view : named(pictureShown(scene)).view;
+  const name = isChosen ? view : resolveView(pictureShown(scene)).view;
   if (replacesCluster(name)) {
     const beside = familyOf(name) === 'keys' ? arrangeKeys(size) : arrangeFigure(size);
     return (
       <>
-        <Words saying={saying} unit={unit} box={beside.words} />
+        <Caption saying={saying} unit={unit} box={beside.words} />
         <div className="stage-part" style={{ left: beside.left }}>
           <View name={name} {...beside.picture} phone={false} isPresented />
         </div>
@@ -147,14 +148,14 @@ function Wall({ size }: { size: Size }) {
     );
   }
   return (
-    <WallPicture wall={size} accounts={pinned} isBrief={fitted(saying, CORNER_WORDS).fits}>
-      {(box) => <Words saying={saying} unit={unit} box={box} />}
-    </WallPicture>
+    <ProjectorPicture wall={size} accounts={pinned} isBrief={fitFonts(saying, CORNER_WORDS).fits}>
+      {(box) => <Caption saying={saying} unit={unit} box={box} />}
+    </ProjectorPicture>
   );
 }
 
 /** Only a lesson that is presented alone marks its end. In a plan or a deck, the next slide follows. */
-function Foot({ isAlone }: { readonly isAlone: boolean }): ReactNode {
+function Footer({ isAlone }: { readonly isAlone: boolean }): ReactNode {
   const state = useScene();
   const { scene, phase } = state;
   // A lesson pauses at every step, so “Time is stopped” is only worth showing outside lessons.
@@ -175,8 +176,8 @@ function Foot({ isAlone }: { readonly isAlone: boolean }): ReactNode {
 }
 
 /** Draws the text in the largest font size that fits the box. */
-function Words({ saying, unit, box }: { saying: Saying; unit: number; box: Box }) {
-  const type = fitted(saying, box);
+function Caption({ saying, unit, box }: { saying: SlideText; unit: number; box: Box }) {
+  const type = fitFonts(saying, box);
   const style = {
     left: box.x * unit,
     top: box.y * unit,
@@ -198,7 +199,7 @@ function Words({ saying, unit, box }: { saying: Saying; unit: number; box: Box }
                 type="button"
                 className="present-option"
                 aria-pressed={option.isChosen}
-                onClick={() => choose(option.id)}
+                onClick={() => chooseOption(option.id)}
               >
                 {line}
               </button>

@@ -18,7 +18,7 @@ export const SlideFrame = ({ title, children }: Props): ReactNode => (
 );
 
 /** Fills the free space and shrinks its font until the content fits, because a projected slide cannot be scrolled. */
-export function Fitted({ children }: { readonly children: ReactNode }): ReactNode {
+export function ShrinkToFit({ children }: { readonly children: ReactNode }): ReactNode {
   const [ref, size] = useSize<HTMLDivElement>();
   const factor = useShrinking(ref, size, '');
   return (
@@ -29,7 +29,7 @@ export function Fitted({ children }: { readonly children: ReactNode }): ReactNod
 }
 
 export const NumberedSteps = ({ steps }: { readonly steps: readonly string[] }): ReactNode => (
-  <Fitted>
+  <ShrinkToFit>
     <ol className="slide-list">
       {steps.map((step, i) => (
         <li key={step}>
@@ -38,11 +38,11 @@ export const NumberedSteps = ({ steps }: { readonly steps: readonly string[] }):
         </li>
       ))}
     </ol>
-  </Fitted>
+  </ShrinkToFit>
 );
 
 export const Statement = ({ children }: { readonly children: string }): ReactNode => (
-  <Fitted>
+  <ShrinkToFit>
     <p className="slide-statement">{children}</p>
-  </Fitted>
+  </ShrinkToFit>
 );

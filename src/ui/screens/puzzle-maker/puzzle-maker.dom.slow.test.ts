@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
-import { OWN_PUZZLE } from '../../../testing/fixtures/own-puzzle.ts';
+import { CUSTOM_PUZZLE } from '../../../testing/fixtures/custom-puzzle.ts';
 
 const headline = (page: DomPage) => page.text(page.css('.schedule-headline h1'));
 const status = (page: DomPage) => page.text(page.css('.puzzle-maker-status'));
@@ -34,9 +34,9 @@ test('a teacher makes a puzzle that only a move fixes, saves it and plays it', a
 
 test('a dropped puzzle opens and is stored, and a wrong one says where it is wrong', async () => {
   const page = await openPage('?storage=memory&teachers');
-  await page.dropFiles({ 'bad.yaml': JSON.stringify({ ...OWN_PUZZLE, mode: 'fast' }) });
+  await page.dropFiles({ 'bad.yaml': JSON.stringify({ ...CUSTOM_PUZZLE, mode: 'fast' }) });
   expect(page.text()).toMatch(/Line 1, column \d+: mode: must be one of these modes/);
-  await page.dropFiles({ 'good.yaml': JSON.stringify(OWN_PUZZLE) });
+  await page.dropFiles({ 'good.yaml': JSON.stringify(CUSTOM_PUZZLE) });
   expect(headline(page)).toBe('Whose step comes first?');
   page.window.history.back();
   await page.settle();

@@ -27,11 +27,11 @@ import { copyPuzzleLink, openPuzzle, savePuzzle } from '../../actions/puzzle-add
 import { Button } from '../../components/button.tsx';
 import { Checkbox, Select, TextField } from '../../components/fields.tsx';
 import { Ticked } from '../../components/ticked.tsx';
-import { Window } from '../../components/window.tsx';
+import { Modal } from '../../components/modal.tsx';
 import { navigate } from '../../navigation/navigate.ts';
 import { offersTeaching } from '../../navigation/page-meta.ts';
 import { showNotice } from '../../platform/notices.ts';
-import { keepPuzzle } from '../../state/library/own-puzzles.ts';
+import { storePuzzle } from '../../state/library/custom-puzzles.ts';
 import { hazardsIn, readDraft, type PuzzleRules, type PuzzleTexts } from './maker-draft.ts';
 
 interface Props {
@@ -63,16 +63,16 @@ function useSearch(of: PuzzleRead): Search {
   const [search, setSearch] = useState<Search>({ of });
   useEffect(() => {
     if (!of.ok) return undefined;
-    const left = new AbortController();
-    const { signal } = left;
-    const report = (news: Omit<Search, 'of'>): void =>
-      void (signal.aborted || setSearch({ of, ...news }));
+    const controller = new AbortController();
+    const { signal } = controller;
+    const report = (update: Omit<Search, 'of'>): void =>
+      void (signal.aborted || setSearch({ of, ...update }));
     const onProgress = (tried: number, total: number): void =>
       report({ progress: { tried, total } });
     asWork('orders', checkPuzzle(of.puzzle, { threads: experimentThreads(), signal, onProgress }))
       .then((found) => report({ found }))
       .catch((thrown: unknown) => report({ error: errorText(thrown) }));
-    return () => left.abort();
+    return () => controller.abort();
   }, [of]);
   return search.of === of ? search : { of };
 }
@@ -143,7 +143,7 @@ export function PuzzleMaker({ plan, example, onClose }: Props): ReactNode {
   const action = (words: string, act: (puzzle: Puzzle) => void, look = ''): ReactNode => {
     const finish = (): void => {
       const read = readDraft(plan, rules, texts);
-      if (read.ok && keepPuzzle(writePuzzleText(read.puzzle)).ok) act(read.puzzle);
+      if (read.ok && storePuzzle(writePuzzleText(read.puzzle)).ok) act(read.puzzle);
     };
     return (
       <Button look={look} disabled={!hasTexts || !isSolvable} onClick={finish}>
@@ -152,7 +152,7 @@ export function PuzzleMaker({ plan, example, onClose }: Props): ReactNode {
     );
   };
   return (
-    <Window
+    <Modal
       className="puzzle-maker"
       title={t('Make a puzzle')}
       about={t('Students get {schedule} in the mode “{mode}”.', {
@@ -199,7 +199,7 @@ export function PuzzleMaker({ plan, example, onClose }: Props): ReactNode {
         {action(t('Copy a link'), copyPuzzleLink)}
         {action(t('Play it'), openPuzzle, 'primary')}
       </div>
-    </Window>
+    </Modal>
   );
 }
 

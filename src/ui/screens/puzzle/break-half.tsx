@@ -3,7 +3,7 @@
 import { useCallback, useEffect, useEffectEvent, useMemo, type ReactNode } from 'react';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
 import { paragraph, t } from '../../../language/translate.ts';
-import type { Words } from '../../../projections/explanations/narrator/told.ts';
+import type { Wording } from '../../../projections/explanations/narrator/narration.ts';
 import type { TurnPicture } from '../../../schedules/pictures/turn-picture.ts';
 import { planOfPuzzle } from '../../../puzzles/fixes.ts';
 import { breaksPuzzle } from '../../../puzzles/judge-puzzle.ts';
@@ -11,7 +11,7 @@ import { harmWords, puzzleText } from '../../../puzzles/puzzle-words.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { FIELDS, isInside, listenToKeys, withCommandKey } from '../../navigation/keys.ts';
-import { ScheduleSheet } from '../../views/schedule/schedule-sheet.tsx';
+import { ScheduleTableView } from '../../views/schedule/schedule-table-view.tsx';
 import { useNewest } from '../../views/schedule/use-newest.ts';
 import { useTurns, type Turns } from '../../views/schedule/use-turns.ts';
 import { wordsWithoutRun } from '../../views/schedule/words-without-run.ts';
@@ -39,7 +39,7 @@ function useTurnKeys({ choice, undo }: Turns): void {
 }
 
 /** `isBroken` is null until a complete order has been checked. */
-function wordsOf({ words }: TurnPicture, given: string, isBroken: boolean | null): Words {
+function wordsOf({ words }: TurnPicture, given: string, isBroken: boolean | null): Wording {
   if (given === '')
     return {
       what: words.what,
@@ -67,8 +67,8 @@ export function BreakHalf(props: HalfProps): ReactNode {
   );
   const judged = useNewest(order, judge);
   const isBroken = judged?.ask === order ? judged.answer : null;
-  const keep = useEffectEvent(() => order !== answer.order && onAnswer({ ...answer, order }));
-  useEffect(() => void (isBroken === true && keep()), [isBroken]);
+  const save = useEffectEvent(() => order !== answer.order && onAnswer({ ...answer, order }));
+  useEffect(() => void (isBroken === true && save()), [isBroken]);
   const error = shown?.error ?? judged?.error;
   const words =
     shown === null || picture === null || error
@@ -125,7 +125,7 @@ export function BreakHalf(props: HalfProps): ReactNode {
           </Button>
         </div>
       </div>
-      <ScheduleSheet
+      <ScheduleTableView
         schedule={picture?.schedule ?? plan.schedule}
         table={picture?.table}
         roles={rolesOf(puzzle)}

@@ -4,10 +4,10 @@
 import { useEffect, useEffectEvent, useMemo, useState, type ReactNode } from 'react';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
 import { paragraph, t } from '../../../language/translate.ts';
-import type { Words } from '../../../projections/explanations/narrator/told.ts';
-import { inOrder, orderOf, isOrderOf } from '../../../schedules/notation/orders.ts';
+import type { Wording } from '../../../projections/explanations/narrator/narration.ts';
+import { inOrder, interleavingOf, isOrderOf } from '../../../schedules/notation/orders.ts';
 import { ordersTitle } from '../../../schedules/pictures/grid-words.ts';
-import type { RunAsk, RunPicture } from '../../../schedules/pictures/run-picture.ts';
+import type { RunPictureArgs, RunPicture } from '../../../schedules/pictures/run-picture.ts';
 import { countChanges, unchangedFix } from '../../../puzzles/fixes.ts';
 import {
   allowedWords,
@@ -16,11 +16,11 @@ import {
   puzzleText,
 } from '../../../puzzles/puzzle-words.ts';
 import type { Puzzle, PuzzleFix } from '../../../puzzles/puzzle.ts';
-import type { Way } from '../../actions/lesson/item-list.ts';
+import type { NavLink } from '../../actions/lesson/exit-links.ts';
 import { Button } from '../../components/button.tsx';
 import { FIELDS, isInside, listenToKeys, withCommandKey } from '../../navigation/keys.ts';
 import { OrderRows, OutcomeLegend } from '../../views/schedule/order-rows.tsx';
-import { ScheduleSheet } from '../../views/schedule/schedule-sheet.tsx';
+import { ScheduleTableView } from '../../views/schedule/schedule-table-view.tsx';
 import { useNewest } from '../../views/schedule/use-newest.ts';
 import { ModeButtons } from '../schedule/schedule-bars.tsx';
 import { GoalList } from './goal-list.tsx';
@@ -37,10 +37,11 @@ import {
 import { ProgramEditor } from './program-editor.tsx';
 import { useFixTest, type FixTest } from './use-fix-test.ts';
 
-const draw = (ask: RunAsk): Promise<RunPicture> => experimentThreads().work('schedulePicture', ask);
+const draw = (ask: RunPictureArgs): Promise<RunPicture> =>
+  experimentThreads().work('schedulePicture', ask);
 
 /** `run` describes the `order` in the table, once the table has been drawn. */
-function wordsOf(puzzle: Puzzle, test: FixTest, order: string, run: Words | undefined): Words {
+function wordsOf(puzzle: Puzzle, test: FixTest, order: string, run: Wording | undefined): Wording {
   const about = run ? paragraph([run.what, run.then]) : null;
   if (test.error !== null) return wordsWithoutRun(test.error);
   if (test.isFixed) return { what: t('You fixed it.'), then: about };
@@ -87,11 +88,13 @@ function useEdits({ attempt: { fix }, change }: HalfProps): {
   return { edit, undo };
 }
 
-export function FixHalf(props: HalfProps & { readonly onward: Way | undefined }): ReactNode {
+export function FixHalf(props: HalfProps & { readonly onward: NavLink | undefined }): ReactNode {
   const { puzzle, answer, onAnswer, attempt, onward } = props;
   const { fix } = attempt;
   const { modes } = puzzle.allowed;
-  const own = isOrderOf(puzzle.schedule, answer.order) ? answer.order : orderOf(puzzle.schedule);
+  const own = isOrderOf(puzzle.schedule, answer.order)
+    ? answer.order
+    : interleavingOf(puzzle.schedule);
   const test = useFixTest(puzzle, fix, own);
   const { plan, isFixed } = test;
   const { edit, undo } = useEdits(props);
@@ -99,16 +102,16 @@ export function FixHalf(props: HalfProps & { readonly onward: Way | undefined })
   const open = (order: string): void => setPicked({ fix, order });
   const order = picked?.fix === fix ? picked.order : (test.beatenBy ?? own);
   const ask = useMemo(
-    (): RunAsk => ({ plan: { ...plan, schedule: inOrder(plan.schedule, order) } }),
+    (): RunPictureArgs => ({ plan: { ...plan, schedule: inOrder(plan.schedule, order) } }),
     [plan, order],
   );
   const shown = useNewest(ask, draw);
   const picture = shown?.answer ?? undefined;
   const isDrawn = shown?.ask === ask;
-  const keep = useEffectEvent(
+  const save = useEffectEvent(
     () => JSON.stringify(fix) !== JSON.stringify(answer.fix) && onAnswer({ ...answer, fix }),
   );
-  useEffect(() => void (isFixed && keep()), [isFixed]);
+  useEffect(() => void (isFixed && save()), [isFixed]);
   const words = shown?.error
     ? wordsWithoutRun(shown.error)
     : wordsOf(puzzle, test, order, isDrawn ? picture?.words : undefined);
@@ -163,7 +166,7 @@ export function FixHalf(props: HalfProps & { readonly onward: Way | undefined })
       {(puzzle.allowed.locks || puzzle.allowed.moves) && (
         <ProgramEditor puzzle={puzzle} fix={fix} schedule={plan.schedule} onChange={edit} />
       )}
-      <ScheduleSheet
+      <ScheduleTableView
         schedule={(shown?.ask ?? ask).plan.schedule}
         table={picture?.table}
         roles={rolesOf(puzzle)}
@@ -175,7 +178,7 @@ export function FixHalf(props: HalfProps & { readonly onward: Way | undefined })
 
 interface SquaresProps {
   readonly test: FixTest;
-  readonly ask: RunAsk;
+  readonly ask: RunPictureArgs;
   readonly onOpen: (order: string) => void;
 }
 

@@ -3,18 +3,18 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { Words } from '../../../projections/explanations/narrator/told.ts';
+import type { Wording } from '../../../projections/explanations/narrator/narration.ts';
 import { MODE_WORDS } from '../../../projections/pictures/steps/step-words.ts';
 import { txnsOf } from '../../../schedules/notation/schedule.ts';
 import { MODE_TITLES } from '../../../schedules/pictures/grid-words.ts';
-import type { RunAsk } from '../../../schedules/pictures/run-picture.ts';
+import type { RunPictureArgs } from '../../../schedules/pictures/run-picture.ts';
 import { puzzleText } from '../../../puzzles/puzzle-words.ts';
 import type { Puzzle, PuzzleAnswer, PuzzleHalf } from '../../../puzzles/puzzle.ts';
 import type { PuzzleAttempt } from '../../../puzzles/stored-attempt.ts';
 import type { Mode } from '../../../sim/mark.ts';
 import { Button } from '../../components/button.tsx';
 import { useRoute } from '../../navigation/navigate.ts';
-import { watchSchedule } from '../schedule/leave-schedule.ts';
+import { watchSchedule } from '../schedule/schedule-actions.ts';
 import { LiveWords } from '../schedule/schedule-words.tsx';
 import type { ChangeAttempt } from './use-attempt.ts';
 
@@ -68,7 +68,7 @@ export const ModeNote = ({ mode }: { readonly mode: Mode }): ReactNode => (
 );
 
 interface HeadlineProps {
-  readonly words: Words;
+  readonly words: Wording;
   readonly isSolved: boolean;
 }
 
@@ -114,7 +114,7 @@ export function RunLinks({
   ask,
   op,
 }: {
-  readonly ask: RunAsk;
+  readonly ask: RunPictureArgs;
   readonly op: number | null;
 }): ReactNode {
   const isOwnPage = useRoute(({ screen }) => screen === 'puzzle');

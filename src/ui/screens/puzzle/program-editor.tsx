@@ -9,7 +9,7 @@ import {
   type Schedule,
   type ScheduleStep,
 } from '../../../schedules/notation/schedule.ts';
-import { ownValues } from '../../../schedules/notation/step-values.ts';
+import { defaultWriteValues } from '../../../schedules/notation/step-values.ts';
 import { plannedLabel } from '../../../schedules/pictures/schedule-table.ts';
 import { idsInFix, isAllowed, isLockable, isMovable, toggleLock } from '../../../puzzles/fixes.ts';
 import type { Puzzle, PuzzleFix } from '../../../puzzles/puzzle.ts';
@@ -27,7 +27,7 @@ interface Props {
 export function ProgramEditor(props: Props): ReactNode {
   const { puzzle, fix, schedule } = props;
   const ids = idsInFix(puzzle, fix);
-  const own = ownValues(schedule);
+  const own = defaultWriteValues(schedule);
   return (
     <div className="puzzle-programs">
       {txnsOf(schedule).map((txn, who) => (
@@ -69,22 +69,22 @@ function ProgramStep({ puzzle, fix, onChange, id, step, label, who, place }: Ste
   const name = nameOfTxn(step.txn);
   const isLocked = step.does === 'lock';
   const takesLock = isLocked || (fix.mode === 'lock-reads' && isLockable(step));
-  const mover = (way: -1 | 1): ReactNode => {
+  const moveButton = (direction: -1 | 1): ReactNode => {
     const places = fix.programs[who] ?? [];
     const swapped = places.map((each, at) =>
-      at === place || at === place + way ? (places[2 * place + way - at] ?? -1) : each,
+      at === place || at === place + direction ? (places[2 * place + direction - at] ?? -1) : each,
     );
     const moved = { ...fix, programs: fix.programs.with(who, swapped) };
     const canMove = isAllowed(puzzle, moved);
     const words =
-      way < 0
+      direction < 0
         ? t('{name}: move “{step}” earlier', { name, step: label })
         : t('{name}: move “{step}” later', { name, step: label });
     // Never use `disabled` here, because the button would lose focus when its step reaches either end.
     return (
       <Button
         look="bare small"
-        icon={way < 0 ? (phone ? 'up' : 'left') : phone ? 'down' : 'right'}
+        icon={direction < 0 ? (phone ? 'up' : 'left') : phone ? 'down' : 'right'}
         iconSize={14}
         aria-label={words}
         hint={
@@ -111,8 +111,8 @@ function ProgramStep({ puzzle, fix, onChange, id, step, label, who, place }: Ste
       <span>{label}</span>
       {moves && isMovable(step) && (
         <>
-          {mover(-1)}
-          {mover(1)}
+          {moveButton(-1)}
+          {moveButton(1)}
         </>
       )}
     </li>

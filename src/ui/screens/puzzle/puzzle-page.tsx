@@ -7,7 +7,7 @@ import { PUZZLES } from '../../../puzzles/built-in.ts';
 import { puzzleTitle } from '../../../puzzles/puzzle-words.ts';
 import type { Puzzle, PuzzleAnswer } from '../../../puzzles/puzzle.ts';
 import { puzzleStorageName, storedAnswer } from '../../../puzzles/stored-attempt.ts';
-import { listOf, wayTo, type Way } from '../../actions/lesson/item-list.ts';
+import { listOf, linkTo, type NavLink } from '../../actions/lesson/exit-links.ts';
 import {
   copyPuzzleLink,
   openPuzzle,
@@ -20,12 +20,12 @@ import { Menu, MenuItem, MenuLine } from '../../components/menu.tsx';
 import { Ticked } from '../../components/ticked.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { navigate, openList } from '../../navigation/navigate.ts';
-import { recall, remember } from '../../platform/memory.ts';
+import { readLocal, writeLocal } from '../../platform/web-storage.ts';
 import { notePuzzle, useProgress } from '../../state/library/progress.ts';
 import { LearnBar } from '../bars/learn-bar.tsx';
 import { PuzzleScreen } from './puzzle-screen.tsx';
 
-const toCourse = (): Way => ({ words: t('Course'), go: openList });
+const toCourse = (): NavLink => ({ words: t('Course'), go: openList });
 
 export function PuzzlePage({ source }: { readonly source: string }): ReactNode {
   const [found, setFound] = useState<FoundPuzzle | null>(null);
@@ -54,31 +54,31 @@ export function PuzzlePage({ source }: { readonly source: string }): ReactNode {
   );
 }
 
-function wayAfter(place: number): Way {
+function linkAfter(place: number): NavLink {
   const next = PUZZLES[place + 1];
-  if (place < 0) return wayTo(t('Try Loom’s own puzzles'), { screen: 'puzzle', source: '' });
+  if (place < 0) return linkTo(t('Try Loom’s own puzzles'), { screen: 'puzzle', source: '' });
   return next === undefined
-    ? wayTo(t('Back to the course'), { screen: 'course' })
+    ? linkTo(t('Back to the course'), { screen: 'course' })
     : { words: t('Next puzzle'), go: () => openPuzzle(next) };
 }
 
 function OpenPuzzle({ puzzle }: { readonly puzzle: Puzzle }): ReactNode {
   const key = `puzzle-answer.${puzzleStorageName(puzzle)}`;
-  const [answer, setAnswer] = useState(() => storedAnswer(recall('localStorage', key)));
+  const [answer, setAnswer] = useState(() => storedAnswer(readLocal('localStorage', key)));
   const place = PUZZLES.indexOf(puzzle);
   const onRoad = place < 0 ? null : placeOf(puzzle.id, 'puzzle');
-  const keep = (newer: PuzzleAnswer): void => {
+  const save = (newer: PuzzleAnswer): void => {
     setAnswer(newer);
-    remember('localStorage', key, newer);
+    writeLocal('localStorage', key, newer);
     if (place >= 0) notePuzzle(puzzleProgressId(puzzle.id), newer.fix !== null);
   };
   return (
     <PuzzleScreen
       puzzle={puzzle}
       answer={answer}
-      onAnswer={keep}
+      onAnswer={save}
       back={onRoad === null ? toCourse() : listOf(onRoad, { screen: 'puzzle' })}
-      onward={wayAfter(place)}
+      onward={linkAfter(place)}
       group={
         place < 0
           ? t('Puzzle')

@@ -4,12 +4,12 @@ import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { puzzleTitle } from '../../../puzzles/puzzle-words.ts';
 import type { Puzzle, PuzzleAnswer } from '../../../puzzles/puzzle.ts';
 import { puzzleStorageName } from '../../../puzzles/stored-attempt.ts';
-import type { Way } from '../../actions/lesson/item-list.ts';
+import type { NavLink } from '../../actions/lesson/exit-links.ts';
 import { LearnBar } from '../bars/learn-bar.tsx';
 import { useStoppedCluster } from '../schedule/use-stopped-cluster.ts';
 import { BreakHalf } from './break-half.tsx';
 import { FixHalf } from './fix-half.tsx';
-import { useAttempt } from './use-attempt.ts';
+import { usePuzzleAttempt } from './use-attempt.ts';
 
 interface Props {
   readonly puzzle: Puzzle;
@@ -19,9 +19,9 @@ interface Props {
   readonly onAnswer: (answer: PuzzleAnswer) => void;
   /** Identifies a task's assignment and student, so that one student never resumes another's attempt. */
   readonly owner?: string;
-  readonly back: Way;
+  readonly back: NavLink;
   /** The link to show once the puzzle is fixed. */
-  readonly onward?: Way | undefined;
+  readonly onward?: NavLink | undefined;
   /** The label shown before the title. */
   readonly group?: string;
   /** Extra buttons for the top bar. */
@@ -43,7 +43,7 @@ export function PuzzleScreen({ back, group, children, ...props }: Props): ReactN
 function Halves({ onward, owner = '', ...props }: Omit<Props, 'back'>): ReactNode {
   // The parent may pass a new puzzle object on each render, which must not restart the runs.
   const [puzzle] = useState(props.puzzle);
-  const [attempt, change] = useAttempt(puzzle, props.answer, owner);
+  const [attempt, change] = usePuzzleAttempt(puzzle, props.answer, owner);
   const shown = useRef(attempt.half);
   // The button that switched halves is gone, so move the focus to the new half's button.
   useEffect(() => {

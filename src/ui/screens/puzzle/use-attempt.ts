@@ -8,21 +8,21 @@ import {
   resumeAttempt,
   type PuzzleAttempt,
 } from '../../../puzzles/stored-attempt.ts';
-import { recall, remember } from '../../platform/memory.ts';
+import { readLocal, writeLocal } from '../../platform/web-storage.ts';
 
 export type ChangeAttempt = (change: Partial<PuzzleAttempt>) => void;
 
 /** Each `owner` has a separate attempt. */
-export function useAttempt(
+export function usePuzzleAttempt(
   puzzle: Puzzle,
   answer: PuzzleAnswer,
   owner: string,
 ): [PuzzleAttempt, ChangeAttempt] {
   const [key] = useState(() => `puzzle-attempt.${owner}.${puzzleStorageName(puzzle)}`);
   const [attempt, setAttempt] = useState(() =>
-    resumeAttempt(puzzle, answer, recall('sessionStorage', key)),
+    resumeAttempt(puzzle, answer, readLocal('sessionStorage', key)),
   );
-  useEffect(() => void remember('sessionStorage', key, attempt), [key, attempt]);
+  useEffect(() => void writeLocal('sessionStorage', key, attempt), [key, attempt]);
   const change: ChangeAttempt = useCallback(
     (fields) => setAttempt((before) => ({ ...before, ...fields })),
     [],

@@ -18,7 +18,7 @@ import { runEveryOrder } from '../../../schedules/run-many.ts';
 import type { OrderResult } from '../../../schedules/runs/play-orders.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
 
-interface Found {
+interface FixResults {
   readonly fix: PuzzleFix;
   /** The results in order of arrival. */
   readonly results: ReadonlyMap<string, OrderResult>;
@@ -27,7 +27,7 @@ interface Found {
   readonly error: string | null;
 }
 
-export interface FixTest extends Found {
+export interface FixTest extends FixResults {
   readonly plan: RunPlan;
   readonly list: OrderList;
   readonly isDone: boolean;
@@ -38,7 +38,7 @@ export interface FixTest extends Found {
   readonly isFixed: boolean;
 }
 
-const nothingFor = (fix: PuzzleFix): Found => ({
+const emptyResults = (fix: PuzzleFix): FixResults => ({
   fix,
   results: new Map(),
   doesWork: null,
@@ -49,14 +49,14 @@ const nothingFor = (fix: PuzzleFix): Found => ({
 export function useFixTest(puzzle: Puzzle, fix: PuzzleFix, first: string): FixTest {
   const plan = useMemo(() => planOfPuzzle(puzzle, fix), [puzzle, fix]);
   const list = useMemo(() => listOrders(puzzle.schedule), [puzzle]);
-  const [newest, setNewest] = useState(() => nothingFor(fix));
+  const [newest, setNewest] = useState(() => emptyResults(fix));
   useEffect(() => {
-    const left = new AbortController();
-    const options = { threads: experimentThreads(), signal: left.signal };
-    let sum = nothingFor(fix);
-    const add = (more: Partial<Found>): void => {
+    const controller = new AbortController();
+    const options = { threads: experimentThreads(), signal: controller.signal };
+    let sum = emptyResults(fix);
+    const add = (more: Partial<FixResults>): void => {
       sum = { ...sum, ...more };
-      if (!left.signal.aborted) setNewest(sum);
+      if (!controller.signal.aborted) setNewest(sum);
     };
     const run = (orders: readonly string[]): Promise<void> =>
       runEveryOrder(plan, orders, {
@@ -65,13 +65,13 @@ export function useFixTest(puzzle: Puzzle, fix: PuzzleFix, first: string): FixTe
       });
     const test = async (): Promise<void> => {
       await run([first]);
-      if (!left.signal.aborted) add({ doesWork: await keepsWork(puzzle, fix, options) });
+      if (!controller.signal.aborted) add({ doesWork: await keepsWork(puzzle, fix, options) });
       await run(list.orders.filter((order) => order !== first));
     };
     asWork('orders', test()).catch((thrown: unknown) => add({ error: errorText(thrown) }));
-    return () => left.abort();
+    return () => controller.abort();
   }, [puzzle, fix, plan, list, first]);
-  const found = newest.fix === fix ? newest : nothingFor(fix);
+  const found = newest.fix === fix ? newest : emptyResults(fix);
   const arrived = [...found.results];
   const goals = goalsOf(puzzle).map((hazard) => ({
     hazard,

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { below, newRng, pick, type Rng } from '../../../base/rng.ts';
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
-import { standingFaults } from '../../../sim/standing-faults.ts';
+import { activeFaultCommands } from '../../../sim/active-faults.ts';
 import { QUIET_PD } from '../../../storm/run/quiet-pd.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { bandsOf } from './recovery-model.ts';
@@ -65,7 +65,7 @@ async function resultOf(changes: Spellings[], spell: (spellings: Spellings) => s
   }
   return {
     lanes: STORES.map((store) => bandsOf(lab.world, store, 0, lab.conductor.now + 1)),
-    faults: await standingFaults(lab.conductor.recording()),
+    faults: await activeFaultCommands(lab.conductor.recording()),
   };
 }
 

@@ -11,13 +11,13 @@ type LostDisks = ReadonlyMap<NodeId, World>;
 /** Omits a store if the journal no longer reaches back to its destruction. */
 export function lostDisksOf(
   world: World,
-  kept: readonly JournalRecord[],
+  journal: readonly JournalRecord[],
   worldAfter: (records: number) => World | null,
 ): LostDisks {
   const disks = new Map<NodeId, World>();
   for (const { id, kind, status } of Object.values(world.nodes)) {
     if (kind !== 'store' || status !== 'destroyed') continue;
-    const end = kept.findLast(
+    const end = journal.findLast(
       ({ n, event }) => n < world.records && event.type === 'node/destroyed' && event.node === id,
     );
     const before = end && worldAfter(end.n);

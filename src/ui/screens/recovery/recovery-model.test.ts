@@ -1,13 +1,13 @@
 // The recovery screen's lanes, and what is true once the recovery has finished.
 
 import { expect, test } from 'vitest';
-import { leaderOf } from '../../../projections/topics/cluster/questions.ts';
+import { leaderOf } from '../../../projections/topics/cluster/selectors.ts';
 import { hasLostEntries } from '../../../projections/state/recovery.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { QUIET_PD } from '../../../storm/run/quiet-pd.ts';
 import { columnsOf } from '../../../projections/pictures/cluster/columns.ts';
 import { tryNext } from '../../panels/story/try-next.ts';
-import { holdupWords, lossSentences, recoveryModel } from './recovery-model.ts';
+import { blockerWords, lossSentences, recoveryModel } from './recovery-model.ts';
 
 test('the lanes fit a short loss, and the finished recovery has a leader and the blame', async () => {
   const lab = await labOf(2, { stores: 3, settings: QUIET_PD, broken: [] }, () => undefined);
@@ -23,8 +23,8 @@ test('the lanes fit a short loss, and the finished recovery has a leader and the
   expect(lanes[0]?.bands.map(({ state }) => state)).toEqual(['running', 'cut', 'running']);
   expect(lanes.map(({ bands }) => bands.at(-1)?.to)).toEqual([to, to, to]);
 
-  expect(holdupWords(lab.world, [1, 2])).toBeNull();
-  expect.soft(holdupWords(lab.world, [1])).toMatch(/^S2 is destroyed too/);
+  expect(blockerWords(lab.world, [1, 2])).toBeNull();
+  expect.soft(blockerWords(lab.world, [1])).toMatch(/^S2 is destroyed too/);
   expect
     .soft(recoveryModel(lab.world, lab.conductor.now, [1]).columns[0]?.left)
     .toBe('1 of 3 replicas');
@@ -32,9 +32,9 @@ test('the lanes fit a short loss, and the finished recovery has a leader and the
     .soft(await lab.run('unsafe remove-failed-stores --auto-detect'))
     .toMatchObject({ reason: expect.stringContaining('Name the stores that are gone') });
   await run('pause s3');
-  expect(holdupWords(lab.world, [1, 2])).toMatch(/^S3 cannot answer PD/);
+  expect(blockerWords(lab.world, [1, 2])).toMatch(/^S3 cannot answer PD/);
   await run('resume s3; pause pd1');
-  expect(holdupWords(lab.world, [1, 2])).toMatch(/^PD is not available/);
+  expect(blockerWords(lab.world, [1, 2])).toMatch(/^PD is not available/);
   await run('resume pd1');
 
   expect(hasLostEntries(lab.world.recovery)).toBe(false);

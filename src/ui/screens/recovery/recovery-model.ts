@@ -29,7 +29,7 @@ import {
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { regionHolds } from '../../../tikv/raftstore/region.ts';
 
-export interface Column {
+export interface RecoveryColumn {
   readonly region: RegionId;
   readonly name: string;
   readonly keys: string;
@@ -41,7 +41,7 @@ export interface Column {
   readonly why: readonly string[];
 }
 
-export interface Band {
+export interface NodeStateBand {
   readonly from: Micros;
   readonly to: Micros;
   readonly state: StoreMark['state'];
@@ -50,12 +50,12 @@ export interface Band {
 export interface RecoveryModel {
   readonly forecast: RecoveryForecast;
   /** Sorted worst first if they do not all fit, and in key order otherwise. */
-  readonly columns: readonly Column[];
+  readonly columns: readonly RecoveryColumn[];
   readonly survivors: readonly NodeId[];
   /** The stores named as failed that still have their disks. */
   readonly restartable: readonly NodeId[];
   /** Lanes for the survivor that is furthest behind and for the failed stores. Empty if nothing is lost. */
-  readonly lanes: readonly { readonly node: NodeId; readonly bands: readonly Band[] }[];
+  readonly lanes: readonly { readonly node: NodeId; readonly bands: readonly NodeStateBand[] }[];
   /** The lanes show only the interval in which the writes and the stores were lost. */
   readonly from: Micros;
   readonly to: Micros;
@@ -126,7 +126,7 @@ export function isSurvivorCutOff(world: World, failed: readonly StoreId[]): bool
 }
 
 /** Explains what blocks a recovery: PD itself, lost stores left unnamed, or survivors that are stopped or cut off from PD. */
-export function holdupWords(world: World, failed: readonly StoreId[]): string | null {
+export function blockerWords(world: World, failed: readonly StoreId[]): string | null {
   const pd = pdLeader(world);
   if (pd === null) return t('PD is not available, and a recovery cannot run without it.');
   const awaited = awaitedStores(world, failed);
@@ -167,7 +167,7 @@ export function recoveryModel(
   const behind = worstFirst[0]?.survivor ?? null;
   const inLanes = behind === null || times.length === 0 ? [] : [behind, ...failed];
   const whole = inLanes.map((node) => bandsOf(world, node, 0, now));
-  const { from, to } = stretchOf(whole, times, now);
+  const { from, to } = timeRangeOf(whole, times, now);
   return {
     forecast,
     columns: regions.map((each) => columnOf(world, each, harmedIn(each), stores)),
@@ -186,7 +186,7 @@ export function recoveryModel(
 }
 
 /** The range from the fault that made the survivor (the first lane) miss a write, until the last store failed. */
-function stretchOf(lanes: readonly Band[][], writes: readonly Micros[], now: Micros) {
+function timeRangeOf(lanes: readonly NodeStateBand[][], writes: readonly Micros[], now: Micros) {
   const [behind = [], ...failed] = lanes;
   const firstWrite = Math.min(now, ...writes);
   const during = behind.findLast(({ from }) => from < firstWrite);
@@ -201,7 +201,7 @@ function columnOf(
   forecast: RegionForecast,
   harmed: readonly TxnForecast[],
   failed: readonly StoreId[],
-): Column {
+): RecoveryColumn {
   const { region, survivor, lost, unconfirmed, hasMore, atRiskOn } = forecast;
   const { from, to } = endsOf(world, region);
   // An outdated survivor may list members that have since deleted their replicas.
@@ -315,7 +315,7 @@ function whyOf(forecast: RegionForecast, harmed: readonly TxnForecast[]): string
   const unconfirmed = listed(
     appearing.slice(0, WRITES_NAMED).map(([key, value]) => writeWords(key, value)),
   );
-  const said =
+  const sentences =
     last === undefined
       ? [whyNoneLost(forecast, harmed)]
       : [
@@ -332,9 +332,9 @@ function whyOf(forecast: RegionForecast, harmed: readonly TxnForecast[]): string
               : t('{store} lacks a part of {txn}.', { store: nodeName(survivor), txn: last.txn }),
         ];
   return appearing.length === 0
-    ? said
+    ? sentences
     : [
-        ...said,
+        ...sentences,
         appearing.length > WRITES_NAMED
           ? t(
               '{writes}, among {count, plural, one {# write} other {# writes}}, will appear, though it was never confirmed.',
@@ -345,7 +345,12 @@ function whyOf(forecast: RegionForecast, harmed: readonly TxnForecast[]): string
 }
 
 /** A store's lane: its states between two instants. */
-export function bandsOf({ timeline }: World, node: NodeId, from: Micros, to: Micros): Band[] {
+export function bandsOf(
+  { timeline }: World,
+  node: NodeId,
+  from: Micros,
+  to: Micros,
+): NodeStateBand[] {
   const changes = timeline.stores[node] ?? [];
   return changes
     .map(({ at, state }, i) => ({

@@ -2,7 +2,7 @@
 
 import { useMemo, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { Card } from '../../../projections/pictures/cluster/cards.ts';
+import type { CardModel } from '../../../projections/pictures/cluster/cards.ts';
 import {
   isCertain,
   lostWritesOf,
@@ -21,7 +21,12 @@ import { DetachedPicture } from '../../views/cluster/detached-picture.tsx';
 import { idOf } from '../../views/cluster/layout/layout.ts';
 import type { Tag, Tags } from '../../views/cluster/parts/tags.tsx';
 import { lostDisksOf, withLostDisks } from './lost-disks.ts';
-import { COLUMNS_SHOWN, WRITES_NAMED, type Column, type RecoveryModel } from './recovery-model.ts';
+import {
+  COLUMNS_SHOWN,
+  WRITES_NAMED,
+  type RecoveryColumn,
+  type RecoveryModel,
+} from './recovery-model.ts';
 
 interface PictureProps {
   readonly model: RecoveryModel;
@@ -110,7 +115,7 @@ function Survivors({ model, isRecovered }: Omit<PictureProps, 'onShow'>): ReactN
 
 function survivorTags(
   { forecast, restartable }: RecoveryModel,
-  cards: readonly Card[],
+  cards: readonly CardModel[],
   isRecovered: boolean,
 ): Tags {
   const tags: Record<string, Tag> = {};
@@ -134,7 +139,10 @@ function survivorTags(
   return tags;
 }
 
-function Outcome({ column, onShow }: { column: Column } & Pick<PictureProps, 'onShow'>): ReactNode {
+function Outcome({
+  column,
+  onShow,
+}: { column: RecoveryColumn } & Pick<PictureProps, 'onShow'>): ReactNode {
   const { name, keys, left, lost, isHarmed, outcome, why } = column;
   return (
     <section className="recovery-outcome" data-harmed={isHarmed}>

@@ -10,7 +10,7 @@ import {
   stageWords,
 } from '../../../projections/topics/recovery/recovery-words.ts';
 import { Button } from '../../components/button.tsx';
-import { Window } from '../../components/window.tsx';
+import { Modal } from '../../components/modal.tsx';
 import { useLive, useLiveModel } from '../../state/cluster/live.ts';
 import { act } from '../../actions/tools.ts';
 import { setViewer } from '../../state/selection/viewer-store.ts';
@@ -34,7 +34,7 @@ export function RecoveryStages() {
   const { isRunning, isForgotten, stages } = useLiveModel(stagesOf);
   const losses = useLiveModel(lossSentences);
   return (
-    <Window
+    <Modal
       onClose={close}
       className="recovery-shown"
       title={isRunning ? t('PD is recovering the cluster') : t('The last unsafe recovery')}
@@ -59,6 +59,6 @@ export function RecoveryStages() {
         )}
         <Button onClick={close}>{t('Close')}</Button>
       </div>
-    </Window>
+    </Modal>
   );
 }

@@ -10,7 +10,7 @@ import {
   lostWritesOf,
   type LostWrite,
 } from '../../../projections/topics/recovery/recovery-forecast.ts';
-import { storesOf } from '../../../projections/topics/cluster/questions.ts';
+import { storesOf } from '../../../projections/topics/cluster/selectors.ts';
 import { journalWords } from '../../../projections/topics/journal/journal-sentences.ts';
 import { capital, counted, nodeNames } from '../../../projections/state/format.ts';
 import { isRecovering } from '../../../projections/state/recovery.ts';
@@ -33,13 +33,13 @@ import { ABORT_RECOVERY } from '../../actions/lost-majority.ts';
 import { BigButton } from '../../components/big-button.tsx';
 import { Icon, type IconName } from '../../components/icon.tsx';
 import { sentence } from '../../components/sentence.tsx';
-import { Window } from '../../components/window.tsx';
+import { Modal } from '../../components/modal.tsx';
 import { useLive, useLiveModel } from '../../state/cluster/live.ts';
-import { actAll, giveLogged } from '../../actions/tools.ts';
+import { actAll, issueLogged } from '../../actions/tools.ts';
 import { select, setViewer, type ViewerState } from '../../state/selection/viewer-store.ts';
 import {
   firstOf,
-  holdupWords,
+  blockerWords,
   isSurvivorCutOff,
   pdRestartsOf,
   recoveryModel,
@@ -78,7 +78,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
     return () => void (resumes.current && session.play());
   }, [session]);
   const progress = useLiveModel((world) => progressOf(world, startedAt), [startedAt]);
-  const holdup = useLiveModel((world) => holdupWords(world, request.stores), [request]);
+  const blocker = useLiveModel((world) => blockerWords(world, request.stores), [request]);
   const isCutOff = useLiveModel((world) => isSurvivorCutOff(world, request.stores), [request]);
   const pdRestarts = useLiveModel(pdRestartsOf);
   const command: Command = { type: 'pd', request };
@@ -103,9 +103,9 @@ export function RecoveryView({ request }: { readonly request: Request }) {
       return setStartedAt(null);
     }
     const at = source.shownAt();
-    const given = await giveLogged(session, command);
-    setRefusal(given.ok ? null : given.reason);
-    if (!given.ok) return;
+    const result = await issueLogged(session, command);
+    setRefusal(result.ok ? null : result.reason);
+    if (!result.ok) return;
     setStartedAt(at);
     if (!isCertain(fresh.forecast) && isRecovering(source.world.recovery)) {
       await session.run(UNTIL_REPORTED);
@@ -122,12 +122,12 @@ export function RecoveryView({ request }: { readonly request: Request }) {
   const problem = refusal ?? progress?.problem ?? null;
   const isAsking = progress === null || problem !== null;
   const [restartable] = mayAdvise('restart') ? model.restartable : [];
-  const give = (commands: readonly Command[]): void => {
+  const issue = (commands: readonly Command[]): void => {
     close();
     void actAll(session, commands);
   };
   return (
-    <Window
+    <Modal
       onClose={close}
       className="dialog-page recovery"
       title={
@@ -152,7 +152,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
         tabIndex={0}
       >
         {progress === null ? (
-          <Cost model={model} canFinish={holdup === null} />
+          <Cost model={model} canFinish={blocker === null} />
         ) : (
           <ol className="recovery-stages" aria-live="polite">
             {progress.stages.map((words, i) => (
@@ -160,8 +160,8 @@ export function RecoveryView({ request }: { readonly request: Request }) {
             ))}
           </ol>
         )}
-        {holdup !== null && progress?.isFinished !== true && (
-          <p className="recovery-problem">{holdup}</p>
+        {blocker !== null && progress?.isFinished !== true && (
+          <p className="recovery-problem">{blocker}</p>
         )}
         {problem !== null && (
           <p className="recovery-problem" role="alert">
@@ -174,23 +174,23 @@ export function RecoveryView({ request }: { readonly request: Request }) {
         {isAsking && restartable !== undefined && progress === null && (
           <BigButton
             isPrimary
-            onClick={() => give(model.restartable.map((node) => ({ type: 'restart', node })))}
+            onClick={() => issue(model.restartable.map((node) => ({ type: 'restart', node })))}
           >
             {t('Restart {stores}', { stores: nodeNames(model.restartable) })}
           </BigButton>
         )}
         {isAsking && pdRestarts.length > 0 && mayAdvise('restart') && (
-          <BigButton isPrimary={restartable === undefined} onClick={() => give(pdRestarts)}>
+          <BigButton isPrimary={restartable === undefined} onClick={() => issue(pdRestarts)}>
             {t('Restart {node}', { node: 'PD' })}
           </BigButton>
         )}
         {isAsking && pdRestarts.length === 0 && (
           <BigButton isPrimary={restartable === undefined} onClick={() => void recover()}>
-            {offerOf(model)}
+            {recoverLabel(model)}
           </BigButton>
         )}
         {progress?.isFinished === true && progress.joins.length > 0 && mayAdvise('join') && (
-          <BigButton isPrimary onClick={() => give(progress.joins)}>
+          <BigButton isPrimary onClick={() => issue(progress.joins)}>
             {t('Add {number} {count, plural, one {store} other {stores}}', {
               number: counted(progress.joins.length),
               count: progress.joins.length,
@@ -200,13 +200,13 @@ export function RecoveryView({ request }: { readonly request: Request }) {
         {progress?.isRunning === true && isCutOff && mayAdvise('heal') && (
           <BigButton
             isPrimary
-            onClick={() => void giveLogged(session, { type: 'heal', node: null })}
+            onClick={() => void issueLogged(session, { type: 'heal', node: null })}
           >
             {t('Heal the network')}
           </BigButton>
         )}
         {progress?.isRunning === true && (
-          <BigButton isPrimary={false} onClick={() => void giveLogged(session, ABORT_RECOVERY)}>
+          <BigButton isPrimary={false} onClick={() => void issueLogged(session, ABORT_RECOVERY)}>
             {t('Abort the recovery')}
           </BigButton>
         )}
@@ -220,7 +220,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
         </p>
       </div>
       <RecoveryLanes model={model} />
-    </Window>
+    </Modal>
   );
 }
 
@@ -280,7 +280,7 @@ function questionOf({ restartable, forecast }: RecoveryModel): string {
       });
 }
 
-function offerOf(model: RecoveryModel): string {
+function recoverLabel(model: RecoveryModel): string {
   const { length } = lostOf(model);
   if (!isCertain(model.forecast)) return t('Recover anyway');
   if (hasMore(model)) return t('Recover and lose these writes');

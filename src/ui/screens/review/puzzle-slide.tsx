@@ -9,7 +9,7 @@ import { checkPuzzle } from '../../../puzzles/judge-puzzle.ts';
 import { fixWords, puzzleText, puzzleTitle } from '../../../puzzles/puzzle-words.ts';
 import type { Puzzle, PuzzleFix } from '../../../puzzles/puzzle.ts';
 import { HalvesChart } from '../gradebook/puzzle-charts.tsx';
-import { Fitted, SlideFrame } from '../present/slide-frame.tsx';
+import { ShrinkToFit, SlideFrame } from '../present/slide-frame.tsx';
 
 export function PuzzleSlide({ tally }: { readonly tally: PuzzleTally }): ReactNode {
   const { puzzle } = tally.task;
@@ -17,12 +17,12 @@ export function PuzzleSlide({ tally }: { readonly tally: PuzzleTally }): ReactNo
   return (
     <SlideFrame title={puzzleTitle(puzzle)}>
       <div className="slide-split review-question review-puzzle">
-        <Fitted>
+        <ShrinkToFit>
           <div className="review-words">
             <p>{puzzleText(puzzle, puzzle.story)}</p>
             {tally.people > 0 && <HalvesChart tally={tally} />}
           </div>
-        </Fitted>
+        </ShrinkToFit>
         {common === undefined ? (
           <SearchedFix puzzle={puzzle} />
         ) : (
@@ -50,13 +50,13 @@ interface FixProps {
 
 /** The key refits the font size when a search ends. */
 const FixWords = ({ puzzle, heading, words }: FixProps): ReactNode => (
-  <Fitted key={words}>
+  <ShrinkToFit key={words}>
     <div className="review-words">
       <h2>{heading}</h2>
       <p className="review-point">{words}</p>
       {puzzle.afterword !== null && <p>{puzzleText(puzzle, puzzle.afterword)}</p>}
     </div>
-  </Fitted>
+  </ShrinkToFit>
 );
 
 /** A puzzle file has no solution, so Loom searches for one if nobody in the class found one. */

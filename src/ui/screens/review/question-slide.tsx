@@ -2,11 +2,11 @@
 // explanation.
 
 import type { ReactNode } from 'react';
-import { taskTitle } from '../../../grading/own-rule.ts';
+import { taskTitle } from '../../../grading/custom-rule.ts';
 import { questionWords, type ReviewedQuestion } from '../../../grading/review-questions.ts';
 import { t } from '../../../language/translate.ts';
 import { AnswerChart } from '../gradebook/answer-chart.tsx';
-import { Fitted, SlideFrame, Statement } from '../present/slide-frame.tsx';
+import { ShrinkToFit, SlideFrame, Statement } from '../present/slide-frame.tsx';
 
 interface Props {
   readonly question: ReviewedQuestion;
@@ -27,16 +27,16 @@ export function QuestionSlide({ question, isRevealed }: Props): ReactNode {
   return (
     <SlideFrame title={title}>
       <div className="slide-split review-question">
-        <Fitted>
+        <ShrinkToFit>
           <div className="review-words">
             <h2>{taskTitle(question.task)}</h2>
             <p>{isExplained ? explanation : context}</p>
             {isRevealed && principle !== null && <p className="review-point">{principle}</p>}
           </div>
-        </Fitted>
-        <Fitted>
+        </ShrinkToFit>
+        <ShrinkToFit>
           <AnswerChart question={text} lines={shown} />
-        </Fitted>
+        </ShrinkToFit>
       </div>
     </SlideFrame>
   );

@@ -3,25 +3,25 @@
 import { useMemo, type CSSProperties, type ReactNode } from 'react';
 import { bytesOf } from '../../../base/bytes.ts';
 import type { FilmFrame } from '../../../grading/review-film.ts';
-import { castOf } from '../../../projections/pictures/cluster/cast.ts';
+import { visibleNodesOf } from '../../../projections/pictures/cluster/visible-nodes.ts';
 import { overviewOf } from '../../../projections/pictures/cluster/overview.ts';
 import { topicOf } from '../../../projections/pictures/cluster/topics/all.ts';
 import { overviewOn } from '../../../projections/pictures/cluster/topics/topic.ts';
-import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shown.ts';
+import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shows-traffic.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { hasManyRegions } from '../../../projections/topics/cluster/questions.ts';
+import { hasManyRegions } from '../../../projections/topics/cluster/selectors.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { clusterFor } from '../../../scenes/scene-picture.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { unitOf } from '../../actions/lesson/present-layout.ts';
 import { useSize } from '../../components/use-size.ts';
-import { regionShown } from '../../state/cluster/readings.ts';
+import { regionShown } from '../../state/cluster/world-queries.ts';
 import { needsColumns } from '../../state/view/regions-shown.ts';
 import { DetachedPicture } from '../../views/cluster/detached-picture.tsx';
 import type { PictureOptions } from '../../views/cluster/picture-options.ts';
 import { useTraffic } from '../../views/cluster/use-traffic.ts';
-import { scaleIn } from '../present/wall-scale.ts';
+import { scaleIn } from '../present/projector-scale.ts';
 
 interface Props {
   readonly scene: Scene;
@@ -31,7 +31,7 @@ interface Props {
   readonly last: World;
 }
 
-const UPRIGHT_WIDTH = 680;
+const PORTRAIT_WIDTH = 680;
 
 function optionsOf(scene: Scene, world: World): PictureOptions {
   const keys = scene.cluster.accounts.map((key) => boundOf('txn', bytesOf(key)));
@@ -42,7 +42,7 @@ function optionsOf(scene: Scene, world: World): PictureOptions {
     region: needsColumns(world) ? null : regionShown(world, null),
     topic,
     // The clients' cards need the width for a transfer's steps or for their rates.
-    cast: isBank || topic?.name === 'load' ? 'clients' : castOf(world),
+    cast: isBank || topic?.name === 'load' ? 'clients' : visibleNodesOf(world),
     detail: hasManyRegions(world) ? 'usual' : 'plain',
     keys,
     favorsLeaders: isBank,
@@ -59,7 +59,7 @@ export function ReplayPicture({ scene, frame, at, last }: Props): ReactNode {
     // On a portrait screen the picture spans the slide, so it can be larger than the usual slide unit allows.
     const unit = Math.max(
       unitOf({ width: innerWidth, height: innerHeight }),
-      innerWidth < innerHeight ? size.width / UPRIGHT_WIDTH : 0,
+      innerWidth < innerHeight ? size.width / PORTRAIT_WIDTH : 0,
     );
     const whole = overviewOf(last, last.at, options.region, options.cast);
     const overview = overviewOn((traffic ?? options).topic, last, whole);

@@ -13,10 +13,10 @@ import { Button } from '../../components/button.tsx';
 import { useReducedMotion } from '../../components/use-size.ts';
 import { Goals } from '../challenge/challenge-goals.tsx';
 import { usePlayhead } from '../what-if/use-playhead.ts';
-import { Fitted, SlideFrame } from '../present/slide-frame.tsx';
+import { ShrinkToFit, SlideFrame } from '../present/slide-frame.tsx';
 import { ReplayPicture } from './replay-picture.tsx';
 import { actionSentences, endingWords, replayTitle } from './replay-words.ts';
-import { useFilm, type Filming } from './use-film.ts';
+import { useFilm, type FilmState } from './use-film.ts';
 
 export function ReplaySlide({ replay }: { readonly replay: ReviewedRun }): ReactNode {
   const scene = replay.run?.scene ?? replay.task.scene;
@@ -35,7 +35,7 @@ export function ReplaySlide({ replay }: { readonly replay: ReviewedRun }): React
   );
 }
 
-function whyNoFilm(state: Exclude<Filming, Film>, { run }: ReviewedRun): string {
+function whyNoFilm(state: Exclude<FilmState, Film>, { run }: ReviewedRun): string {
   if (state === 'loading') return t('Replaying the run.');
   if (state === 'unavailable' && run === null)
     return t('This copy of the challenge has no solution to show. How would you solve it?');
@@ -63,7 +63,7 @@ function Player({ scene, replay, film }: PlayerProps): ReactNode {
   return (
     <div className="review-replay" data-over={isOver || undefined}>
       <div className="review-side">
-        <Fitted>
+        <ShrinkToFit>
           <div className="review-words">
             <h2>{sceneTitle(scene)}</h2>
             <Actions sentences={sentences} taken={frame.actions} onChoose={playFrom} />
@@ -71,7 +71,7 @@ function Player({ scene, replay, film }: PlayerProps): ReactNode {
               <small>{t('Typed text is shown as x1, x2 and so on.')}</small>
             )}
           </div>
-        </Fitted>
+        </ShrinkToFit>
         <div className="review-controls">
           <Button
             icon={playing ? 'pause' : isOver ? 'restart' : 'play'}
@@ -84,7 +84,7 @@ function Player({ scene, replay, film }: PlayerProps): ReactNode {
         </div>
       </div>
       <ReplayPicture scene={scene} frame={frame} at={at} last={last.world} />
-      <Fitted key={String(isOver)}>
+      <ShrinkToFit key={String(isOver)}>
         {isOver ? (
           <p className="review-point" data-unsolved={last.attempt.solvedAt === null || undefined}>
             {endingWords(scene, replay, last.attempt)}
@@ -96,7 +96,7 @@ function Player({ scene, replay, film }: PlayerProps): ReactNode {
             met={frame.attempt.goals.map((metAt) => metAt !== null)}
           />
         )}
-      </Fitted>
+      </ShrinkToFit>
     </div>
   );
 }

@@ -6,8 +6,8 @@ import { printCommand } from '../../../lab/commands/print-command.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { storyOf } from '../../../projections/explanations/story/story.ts';
 import { series } from '../../../projections/state/format.ts';
-import { OWN_VOICE, type Actor } from '../../../projections/topics/wording/voice.ts';
-import { attemptFailureWords, type Attempt } from '../../../scenes/attempt.ts';
+import { AS_USER, type Actor } from '../../../projections/topics/wording/perspective.ts';
+import { attemptFailureWords, type ChallengeAttempt } from '../../../scenes/attempt.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { sceneText } from '../../../scenes/scene-words.ts';
 
@@ -21,18 +21,22 @@ export function replayTitle({ kind, people, task }: ReviewedRun): string {
 
 /** Describes each action with its sentence from the workbench's story, or else with its console line. */
 export function actionSentences({ actions, frames }: Film, actor: Actor): string[] {
-  const voiceAt = () => ({ ...OWN_VOICE, actor });
+  const perspectiveAt = () => ({ ...AS_USER, actor });
   return actions.map(({ own }, i) => {
     const first = frames.findIndex((frame) => frame.actions > i);
     const since = frames[first - 1]?.world.records ?? 0;
     const world = frames[first]?.world;
-    const rows = world === undefined ? [] : storyOf(world, { voiceAt });
+    const rows = world === undefined ? [] : storyOf(world, { perspectiveAt });
     const row = rows.find(({ kind, record }) => kind === 'action' && (record ?? 0) >= since);
     return row?.text ?? series(own.map(({ command }) => printCommand(command)));
   });
 }
 
-export function endingWords(scene: Scene, { kind }: ReviewedRun, attempt: Attempt): string {
+export function endingWords(
+  scene: Scene,
+  { kind }: ReviewedRun,
+  attempt: ChallengeAttempt,
+): string {
   const { solvedAt, because, failed } = attempt;
   if (solvedAt !== null)
     return kind === 'failure'

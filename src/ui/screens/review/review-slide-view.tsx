@@ -2,7 +2,7 @@
 
 import { useEffect, useLayoutEffect, type ReactNode } from 'react';
 import type { Assignment } from '../../../grading/assignment.ts';
-import { useOwnPlace } from '../../panels/notices/notice-bar.tsx';
+import { useOwnNoticeBar } from '../../panels/notices/notice-bar.tsx';
 import { closeNotice } from '../../platform/notices.ts';
 import { adoptAssignment, useBusy } from '../gradebook/gradebook-store.ts';
 import { useDrops } from '../gradebook/inbox.tsx';
@@ -39,7 +39,7 @@ export function ReviewSlideView({ slide, assignment }: Props): ReactNode {
 
 /** The gradebook's notices name files and students, so the slide takes over the notice bar and hides it. */
 function useHiddenNotices(): void {
-  useOwnPlace();
+  useOwnNoticeBar();
   useLayoutEffect(() => () => closeNotice(), []);
 }
 

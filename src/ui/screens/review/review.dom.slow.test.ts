@@ -3,16 +3,16 @@ import { expect, test } from 'vitest';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
 import {
   addFiles,
-  desk,
+  teacherOptions,
   handIns,
   parameter,
   quizWork,
   WEEK,
-} from '../../../testing/dom/teachers-desk.ts';
+} from '../../../testing/dom/teacher-fixtures.ts';
 import { handInFile } from '../../../testing/fixtures/workshop-class.ts';
 
 test('a review counts the hand-ins, asks before it reveals, and outlasts a reload without names', async () => {
-  let page = await openPage('?teachers=gradebook&storage=memory', desk([WEEK]));
+  let page = await openPage('?teachers=gradebook&storage=memory', teacherOptions([WEEK]));
   await page.click('Present the review');
   await addFiles(page, {
     ...(await handIns()),
@@ -42,7 +42,7 @@ test('a review counts the hand-ins, asks before it reveals, and outlasts a reloa
 });
 
 test('a replay shows the author’s solution until a student’s is dropped, and plays from any action', async () => {
-  const page = await openPage('?review=week-1&present&storage=memory', desk([WEEK]));
+  const page = await openPage('?review=week-1&present&storage=memory', teacherOptions([WEEK]));
   await page.press('{PageDown}');
   expect(page.texts('h1, .review-point')).toEqual([
     'The author’s solution',

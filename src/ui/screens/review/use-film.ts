@@ -8,29 +8,29 @@ import type { StudentRun } from '../../../grading/review-runs.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 
 /** `unavailable` means that `filmOf` refused the run, and `failed` that the worker failed. */
-export type Filming = Film | 'loading' | 'unavailable' | 'failed';
+export type FilmState = Film | 'loading' | 'unavailable' | 'failed';
 
-export function useFilm(scene: Scene, run: StudentRun | null): Filming {
-  const [wanted, setWanted] = useState({ scene, run });
-  const [film, setFilm] = useState<Filming>('loading');
+export function useFilm(scene: Scene, run: StudentRun | null): FilmState {
+  const [request, setRequest] = useState({ scene, run });
+  const [film, setFilm] = useState<FilmState>('loading');
   // A late hand-in rebuilds the review, which must not restart a replay of the same run.
-  if (!equalPlain(wanted, { scene, run })) {
-    setWanted({ scene, run });
+  if (!equalPlain(request, { scene, run })) {
+    setRequest({ scene, run });
     setFilm('loading');
   }
   useEffect(() => {
-    let isWanted = true;
+    let isCurrent = true;
     const thread = startReplays();
     thread
-      .then(({ call }) => call.filmOf(wanted.scene, wanted.run))
+      .then(({ call }) => call.filmOf(request.scene, request.run))
       .then(
-        (made) => isWanted && setFilm(made ?? 'unavailable'),
-        () => isWanted && setFilm('failed'),
+        (made) => isCurrent && setFilm(made ?? 'unavailable'),
+        () => isCurrent && setFilm('failed'),
       );
     return () => {
-      isWanted = false;
+      isCurrent = false;
       thread.then(({ end }) => end()).catch(() => undefined);
     };
-  }, [wanted]);
+  }, [request]);
   return film;
 }

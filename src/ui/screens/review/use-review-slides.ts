@@ -8,7 +8,7 @@ import type { ReviewedRun } from '../../../grading/review-runs.ts';
 import { reviewOf, type Review } from '../../../grading/review.ts';
 import { useBusy, useGradebook } from '../gradebook/gradebook-store.ts';
 import { useBook, useRoster } from '../gradebook/use-book.ts';
-import { keepReview, keptReview } from '../gradebook/kept-review.ts';
+import { cacheReview, cachedReview } from '../gradebook/review-cache.ts';
 
 /** The id is URL-safe. A later hand-in can remove a slide, so a deck must handle an id that disappears. */
 export type ReviewSlide = { readonly id: string } & (
@@ -41,11 +41,11 @@ export function useReviewSlides(assignment: Assignment): readonly ReviewSlide[] 
   const isBusy = useBusy();
   const review = useMemo(() => reviewOf(book, questions), [book, questions]);
   useEffect(() => {
-    if (review.people > 0 && !isBusy) keepReview(assignment, review);
+    if (review.people > 0 && !isBusy) cacheReview(assignment, review);
   }, [assignment, review, isBusy]);
-  const kept = useMemo(
-    () => (hasHandIns ? null : keptReview(assignment)),
+  const cached = useMemo(
+    () => (hasHandIns ? null : cachedReview(assignment)),
     [assignment, hasHandIns],
   );
-  return useMemo(() => slidesOf(kept ?? review, kept !== null), [kept, review]);
+  return useMemo(() => slidesOf(cached ?? review, cached !== null), [cached, review]);
 }

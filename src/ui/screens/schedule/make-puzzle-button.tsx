@@ -2,12 +2,12 @@
 
 import { useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { later } from '../../components/later.ts';
+import { lazily } from '../../components/lazy-component.ts';
 import { Loading } from '../../components/loading.tsx';
 import { TopButton } from '../../components/top-button.tsx';
 import type { OpenSchedule } from './use-open-schedule.ts';
 
-const PuzzleMaker = later(() => import('../puzzle-maker/puzzle-maker.tsx'), 'PuzzleMaker');
+const PuzzleMaker = lazily(() => import('../puzzle-maker/puzzle-maker.tsx'), 'PuzzleMaker');
 
 export function MakePuzzleButton({ open }: { readonly open: OpenSchedule }): ReactNode {
   const [isOpen, setOpen] = useState(false);

@@ -12,7 +12,7 @@ import { Icon } from '../../components/icon.tsx';
 import { Menu, MenuItem, MenuLine } from '../../components/menu.tsx';
 import type { OpenSchedule } from './use-open-schedule.ts';
 
-export const titleOf = ({ example }: OpenSchedule): string =>
+export const scheduleTitle = ({ example }: OpenSchedule): string =>
   example?.title() ?? t('Your schedule');
 
 export function ExampleMenu({ open }: { readonly open: OpenSchedule }): ReactNode {
@@ -20,7 +20,7 @@ export function ExampleMenu({ open }: { readonly open: OpenSchedule }): ReactNod
     <Menu
       opener={
         <button type="button" className="schedule-title" aria-description={t('Examples')}>
-          <span className="ellipsis">{titleOf(open)}</span>
+          <span className="ellipsis">{scheduleTitle(open)}</span>
           <Icon name="down" />
         </button>
       }

@@ -5,14 +5,14 @@ import { limitExperimentThreads } from '../../../browser/page/experiment-threads
 import type { Read } from '../../../lab/recording/recording-format.ts';
 import { t } from '../../../language/translate.ts';
 import { planFrom } from '../../../schedules/schedule-link.ts';
-import type { Way } from '../../actions/lesson/deck-turns.ts';
+import type { DeckDirection } from '../../actions/lesson/deck-turns.ts';
 import { writtenAt, type ScheduleRoute } from '../../actions/schedule-address.ts';
 import { Button } from '../../components/button.tsx';
 import { isPhoneNow, useMedia } from '../../components/use-size.ts';
 import { listenToPageKeys } from '../../navigation/keys.ts';
 import { replaceRoute, useRoute } from '../../navigation/navigate.ts';
-import { ScheduleWall } from './schedule-wall.tsx';
-import { LAST_STEP, VERDICT_STEP } from './wall-steps.ts';
+import { ScheduleSlideView } from './schedule-slide.tsx';
+import { LAST_STEP, VERDICT_STEP } from './slide-steps.ts';
 
 // Untranslated: this is a media query, as in schedule-wall.css.
 const WIDE = '(width >= 600px)';
@@ -43,10 +43,10 @@ function ScheduleEmbed({ first }: { readonly first: number }): ReactNode {
     document.documentElement.dataset['layout'] = isWide ? 'desk' : 'phone';
   }, [isWide]);
   if (route.screen !== 'schedule') return null;
-  return <ScheduleWall route={route} Controls={Player} embed={{ first, isWide }} />;
+  return <ScheduleSlideView route={route} Controls={Player} embed={{ first, isWide }} />;
 }
 
-function Player({ turn }: { readonly turn: (way: Way) => boolean }): ReactNode {
+function Player({ turn }: { readonly turn: (way: DeckDirection) => boolean }): ReactNode {
   const step = useRoute((now) => (now.screen === 'schedule' ? now.step : undefined));
   useEffect(() => listenToPageKeys(turn), [turn]);
   return (

@@ -9,13 +9,13 @@ import { t } from '../../../language/translate.ts';
 import { printSchedule } from '../../../schedules/notation/print-schedule.ts';
 import { MODE_TITLES } from '../../../schedules/pictures/grid-words.ts';
 import type { RunPicture } from '../../../schedules/pictures/run-picture.ts';
-import { offerFile } from '../../actions/say-done.ts';
+import { download } from '../../actions/report-and-save.ts';
 import type { ScheduleRoute } from '../../actions/schedule-address.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { stepsLayout } from '../../views/steps/steps-layout.ts';
-import { titleOf } from './schedule-bars.tsx';
-import { ScheduleSheet } from '../../views/schedule/schedule-sheet.tsx';
+import { scheduleTitle } from './schedule-bars.tsx';
+import { ScheduleTableView } from '../../views/schedule/schedule-table-view.tsx';
 import { Headline } from './schedule-words.tsx';
 import { Squares } from './squares.tsx';
 import type { OpenSchedule } from './use-open-schedule.ts';
@@ -28,7 +28,7 @@ const AROUND = { width: 360, height: 56 };
 /** The width of each column in the crash grid: one for each point in the commit, and one for the names. */
 const CRASH_COLUMN = 160;
 
-export interface Pictured {
+export interface ScheduleSnapshot {
   readonly route: ScheduleRoute;
   readonly open: OpenSchedule;
   readonly run: ScheduleRun;
@@ -41,11 +41,13 @@ async function save(element: HTMLElement, name: string): Promise<void> {
   // The table measures its container in one frame, and is drawn to fit in the next.
   await new Promise((resolve) => wallClock.nextFrame(() => wallClock.nextFrame(resolve)));
   const blob = await domToBlob(element, { scale: 2 });
-  offerFile(new Uint8Array(await blob.arrayBuffer()), `${name}.png`, 'image/png');
+  download(new Uint8Array(await blob.arrayBuffer()), `${name}.png`, 'image/png');
 }
 
 /** Saves the image as soon as it is rendered. `onDone` must have a stable identity. */
-export function SchedulePicture(props: Pictured & { readonly onDone: () => void }): ReactNode {
+export function SchedulePicture(
+  props: ScheduleSnapshot & { readonly onDone: () => void },
+): ReactNode {
   const { route, open, run, picture, onDone } = props;
   const { schedule, mode } = run.shown?.ask.plan ?? open.plan;
   const ref = useRef<HTMLDivElement>(null);
@@ -75,10 +77,10 @@ export function SchedulePicture(props: Pictured & { readonly onDone: () => void 
           <code className="schedule-text">{printSchedule(schedule)}</code>
         </div>
         <div className="schedule-head">
-          <h2 className="schedule-title">{titleOf(open)}</h2>
+          <h2 className="schedule-title">{scheduleTitle(open)}</h2>
           <b>{MODE_TITLES[mode]()}</b>
         </div>
-        <ScheduleSheet
+        <ScheduleTableView
           schedule={schedule}
           table={picture.table}
           roles={open.example?.roles()}

@@ -3,8 +3,8 @@
 
 import { useEffect, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { wayTo } from '../../actions/lesson/item-list.ts';
-import { beginTalk } from '../../actions/lesson/talk.ts';
+import { linkTo } from '../../actions/lesson/exit-links.ts';
+import { startPresenting } from '../../actions/lesson/presentation.ts';
 import {
   undoScheduleChange,
   useScheduleUndos,
@@ -15,15 +15,15 @@ import { useScreenKind } from '../../components/use-size.ts';
 import { FIELDS, isInside, listenToKeys, withCommandKey } from '../../navigation/keys.ts';
 import { replaceRoute, useNavigation } from '../../navigation/navigate.ts';
 import { LearnBar } from '../bars/learn-bar.tsx';
-import { TalkControls } from '../present/talk-controls.tsx';
-import { watchSchedule } from './leave-schedule.ts';
+import { PresentationControls } from '../present/presentation-controls.tsx';
+import { watchSchedule } from './schedule-actions.ts';
 import { MakePuzzleButton } from './make-puzzle-button.tsx';
 import { ExampleMenu, ModeButtons } from './schedule-bars.tsx';
 import { ScheduleShare } from './schedule-share.tsx';
-import { ScheduleSheet } from '../../views/schedule/schedule-sheet.tsx';
+import { ScheduleTableView } from '../../views/schedule/schedule-table-view.tsx';
 import { ScheduleText, useTypedText } from './schedule-text.tsx';
-import { ScheduleWall } from './schedule-wall.tsx';
-import { Headline, NextSteps, wordsWithout } from './schedule-words.tsx';
+import { ScheduleSlideView } from './schedule-slide.tsx';
+import { Headline, NextSteps, placeholderWords } from './schedule-words.tsx';
 import { Squares } from './squares.tsx';
 import { useOpenSchedule } from './use-open-schedule.ts';
 import { useStoppedCluster } from './use-stopped-cluster.ts';
@@ -36,9 +36,9 @@ interface Props {
 export function ScheduleScreen({ route }: Props): ReactNode {
   useStoppedCluster();
   return route.present ? (
-    <ScheduleWall route={route} Controls={TalkControls} />
+    <ScheduleSlideView route={route} Controls={PresentationControls} />
   ) : (
-    <ScheduleDesk route={route} />
+    <SchedulePage route={route} />
   );
 }
 
@@ -49,7 +49,7 @@ const listenToUndo = (): (() => void) =>
       : null,
   );
 
-function ScheduleDesk({ route }: Props): ReactNode {
+function SchedulePage({ route }: Props): ReactNode {
   const open = useOpenSchedule(route);
   const run = useScheduleRun(open.plan, route.crashes);
   const typed = useTypedText(open);
@@ -61,12 +61,12 @@ function ScheduleDesk({ route }: Props): ReactNode {
   const picture = answer ?? undefined;
   const present = (): void => {
     replaceRoute({ ...route, step: undefined });
-    beginTalk();
+    startPresenting();
   };
   return (
     <div className="plot-screen">
       <LearnBar
-        back={wayTo(t('Workbench'), { screen: 'bench', view: 'transactions' })}
+        back={linkTo(t('Workbench'), { screen: 'bench', view: 'transactions' })}
         title={t('Schedule')}
       >
         {canUndo && (
@@ -90,7 +90,7 @@ function ScheduleDesk({ route }: Props): ReactNode {
         <div className="schedule-words">
           <Headline
             open={open}
-            words={picture?.words ?? wordsWithout(open, run.shown)}
+            words={picture?.words ?? placeholderWords(open, run.shown)}
             picture={picture}
           />
           <NextSteps run={run} />
@@ -100,7 +100,7 @@ function ScheduleDesk({ route }: Props): ReactNode {
           <ExampleMenu open={open} />
           <ModeButtons mode={open.plan.mode} />
         </div>
-        <ScheduleSheet
+        <ScheduleTableView
           schedule={(ask?.plan ?? open.plan).schedule}
           table={picture?.table}
           roles={open.example?.roles()}

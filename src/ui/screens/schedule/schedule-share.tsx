@@ -8,9 +8,9 @@ import { TopButton } from '../../components/top-button.tsx';
 import { copyEmbedCode } from '../../platform/embed-code.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
-import { copyScheduleLink, linkTo, saveScheduleRun } from './leave-schedule.ts';
-import { titleOf } from './schedule-bars.tsx';
-import { SchedulePicture, type Pictured } from './schedule-picture.tsx';
+import { copyScheduleLink, scheduleLink, saveScheduleRun } from './schedule-actions.ts';
+import { scheduleTitle } from './schedule-bars.tsx';
+import { SchedulePicture, type ScheduleSnapshot } from './schedule-picture.tsx';
 import type { OpenSchedule } from './use-open-schedule.ts';
 import { areSquaresDone, type ScheduleRun } from '../../views/schedule/use-schedule-run.ts';
 
@@ -21,18 +21,18 @@ interface Props {
 }
 
 export function ScheduleShare({ route, open, run }: Props): ReactNode {
-  const [isAsked, setAsked] = useState(false);
+  const [isRequested, setRequested] = useState(false);
   // A snapshot taken when the last square has run, so that later changes do not affect the image.
-  const [pictured, setPictured] = useState<Pictured | null>(null);
-  const endPicture = useCallback(() => setPictured(null), []);
+  const [snapshot, setSnapshot] = useState<ScheduleSnapshot | null>(null);
+  const endPicture = useCallback(() => setSnapshot(null), []);
   const { shown } = run;
   if (!shown?.answer) return null;
-  if (isAsked && areSquaresDone(run)) {
-    setAsked(false);
-    setPictured({ route, open, run, picture: shown.answer });
+  if (isRequested && areSquaresDone(run)) {
+    setRequested(false);
+    setSnapshot({ route, open, run, picture: shown.answer });
   }
   const askForPicture = (): void => {
-    setAsked(true);
+    setRequested(true);
     if (!areSquaresDone(run))
       showNotice({ text: t('Loom saves the picture as soon as every square has run.') });
   };
@@ -42,10 +42,13 @@ export function ScheduleShare({ route, open, run }: Props): ReactNode {
         <MenuItem icon="link" onSelect={() => copyScheduleLink(route, open.text)}>
           {t('Copy a link')}
         </MenuItem>
-        <MenuItem icon="console" onSelect={() => copyEmbedCode(linkTo(route), titleOf(open))}>
+        <MenuItem
+          icon="console"
+          onSelect={() => copyEmbedCode(scheduleLink(route), scheduleTitle(open))}
+        >
           {t('Copy embed code')}
         </MenuItem>
-        <MenuItem icon="stage" disabled={isAsked || pictured !== null} onSelect={askForPicture}>
+        <MenuItem icon="stage" disabled={isRequested || snapshot !== null} onSelect={askForPicture}>
           {t('Save as a picture')}
         </MenuItem>
         <MenuItem
@@ -55,7 +58,7 @@ export function ScheduleShare({ route, open, run }: Props): ReactNode {
           {t('Save the recording')}
         </MenuItem>
       </Menu>
-      {pictured && <SchedulePicture {...pictured} onDone={endPicture} />}
+      {snapshot && <SchedulePicture {...snapshot} onDone={endPicture} />}
     </>
   );
 }

@@ -14,12 +14,17 @@ import { paragraph, t } from '../../../language/translate.ts';
 import { listed } from '../../../projections/state/format.ts';
 import { conflictWords, testConflicts } from '../../../schedules/notation/conflicts.ts';
 import { printSchedule, printStep } from '../../../schedules/notation/print-schedule.ts';
-import { readSchedule, type ScheduleRead } from '../../../schedules/notation/read-schedule.ts';
+import { readSchedule, type ScheduleParse } from '../../../schedules/notation/read-schedule.ts';
 import type { Schedule } from '../../../schedules/notation/schedule.ts';
 import { changeSchedule } from '../../actions/schedule-address.ts';
 import { Ticked } from '../../components/ticked.tsx';
 import { FIELDS } from '../../navigation/keys.ts';
-import { leaveNote, noteLeft, routeNow, useNavigation } from '../../navigation/navigate.ts';
+import {
+  saveHistoryNote,
+  historyNote,
+  routeNow,
+  useNavigation,
+} from '../../navigation/navigate.ts';
 import type { OpenSchedule } from './use-open-schedule.ts';
 import { hasSteps } from '../../views/schedule/use-schedule-run.ts';
 
@@ -33,21 +38,21 @@ export interface TypedText {
 
 /** The URL cannot hold invalid text, so a draft is saved in the browser's history entry to survive a reload. */
 export function useTypedText({ text }: OpenSchedule): TypedText {
-  const [kept, keep] = useState(() => {
-    const { draft } = noteLeft() as { readonly draft?: unknown };
+  const [saved, setSaved] = useState(() => {
+    const { draft } = historyNote() as { readonly draft?: unknown };
     return typeof draft === 'string' ? { over: text, draft } : null;
   });
-  if (kept !== null && kept.over !== text) keep(null);
-  const draft = kept?.draft ?? null;
+  if (saved !== null && saved.over !== text) setSaved(null);
+  const draft = saved?.draft ?? null;
   useEffect(() => {
-    const note = (): boolean => routeNow().screen === 'schedule' && leaveNote({ draft });
+    const note = (): boolean => routeNow().screen === 'schedule' && saveHistoryNote({ draft });
     note();
     // Every URL change clears the note, so write it again.
     return useNavigation.subscribe(note);
   }, [draft]);
   const take = (typed: string, isPrinted: boolean, gesture?: unknown): void => {
     const isGood = typed === '' || readSchedule(typed, { isPrinted }).ok;
-    keep(isGood ? null : { over: text, draft: typed });
+    setSaved(isGood ? null : { over: text, draft: typed });
     if (isGood) changeSchedule({ text: typed }, gesture);
   };
   return {
@@ -57,7 +62,7 @@ export function useTypedText({ text }: OpenSchedule): TypedText {
   };
 }
 
-function remarkOn(read: ScheduleRead, { example, plan }: OpenSchedule): string {
+function remarkOn(read: ScheduleParse, { example, plan }: OpenSchedule): string {
   if (!read.ok)
     return paragraph([
       read.reason,

@@ -2,12 +2,12 @@
 
 import type { ReactNode } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
-import type { Words } from '../../../projections/explanations/narrator/told.ts';
+import type { Wording } from '../../../projections/explanations/narrator/narration.ts';
 import { invariantTitle } from '../../../projections/topics/rules/invariant-titles.ts';
 import { brokenWords } from '../../../projections/topics/rules/mutation-words.ts';
 import { listed } from '../../../projections/state/format.ts';
 import { conflictWords, testConflicts } from '../../../schedules/notation/conflicts.ts';
-import { inOrder, orderOf } from '../../../schedules/notation/orders.ts';
+import { inOrder, interleavingOf } from '../../../schedules/notation/orders.ts';
 import { printSchedule } from '../../../schedules/notation/print-schedule.ts';
 import { nameOfTxn, type Schedule } from '../../../schedules/notation/schedule.ts';
 import type { RunPicture } from '../../../schedules/pictures/run-picture.ts';
@@ -17,17 +17,17 @@ import { changeSchedule } from '../../actions/schedule-address.ts';
 import { Button } from '../../components/button.tsx';
 import { Phrased } from '../../components/phrased.tsx';
 import { Ticked } from '../../components/ticked.tsx';
-import { watchSchedule } from './leave-schedule.ts';
-import type { Answered } from '../../views/schedule/use-newest.ts';
+import { watchSchedule } from './schedule-actions.ts';
+import type { NewestResult } from '../../views/schedule/use-newest.ts';
 import type { OpenSchedule } from './use-open-schedule.ts';
 import { hasSteps, type ScheduleRun } from '../../views/schedule/use-schedule-run.ts';
 import { wordsWithoutRun } from '../../views/schedule/words-without-run.ts';
 
 /** The text to show while there is no picture. */
-export function wordsWithout(
+export function placeholderWords(
   { plan, problem }: OpenSchedule,
-  answered: Answered<unknown, unknown> | null,
-): Words {
+  answered: NewestResult<unknown, unknown> | null,
+): Wording {
   if (problem !== null) return { what: t('Loom could not open this schedule.'), then: problem };
   if (!hasSteps(plan))
     return {
@@ -59,7 +59,7 @@ function textbookAnswer(schedule: Schedule, isWrong: boolean): string {
 }
 
 /** A live region, so a screen reader announces the text whenever it changes. */
-export const LiveWords = ({ words }: { readonly words: Words }): ReactNode => (
+export const LiveWords = ({ words }: { readonly words: Wording }): ReactNode => (
   <div aria-live="polite">
     <h1>
       <Phrased text={words.what} />
@@ -74,7 +74,7 @@ export const LiveWords = ({ words }: { readonly words: Words }): ReactNode => (
 
 interface HeadlineProps {
   readonly open: OpenSchedule;
-  readonly words: Words;
+  readonly words: Wording;
   readonly picture: RunPicture | undefined;
 }
 
@@ -123,7 +123,7 @@ type Suggestion = readonly [label: string, change: Partial<WrittenPlan>];
 function suggestionFor({ plan, orders }: ScheduleRun, { outcome }: RunPicture): Suggestion | null {
   const { schedule, mode, without } = plan;
   if (without !== undefined) return [t('Switch the rule back on'), { without: undefined }];
-  const place = orders.list.orders.indexOf(orderOf(schedule));
+  const place = orders.list.orders.indexOf(interleavingOf(schedule));
   if (outcome === 'wrong') {
     const mayHelp = (other: 'optimistic' | 'lock-reads'): boolean =>
       other !== mode && orders.rows[other]?.[place] !== 'wrong';

@@ -3,7 +3,7 @@
 
 import { useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { inOrder, orderOf } from '../../../schedules/notation/orders.ts';
+import { inOrder, interleavingOf } from '../../../schedules/notation/orders.ts';
 import { printSchedule } from '../../../schedules/notation/print-schedule.ts';
 import { nameOfTxn, txnsOf } from '../../../schedules/notation/schedule.ts';
 import { halvesWords, ordersTitle } from '../../../schedules/pictures/grid-words.ts';
@@ -28,7 +28,7 @@ export function Squares({ run, route, isWide }: Props): ReactNode {
   const [isHidden, setHidden] = useState(false);
   const openOrder = (mode: Mode, order: string): void =>
     changeSchedule(
-      order === orderOf(plan.schedule)
+      order === interleavingOf(plan.schedule)
         ? { mode }
         : { mode, text: printSchedule(inOrder(plan.schedule, order)) },
     );

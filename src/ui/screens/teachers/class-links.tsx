@@ -9,13 +9,13 @@ import { sceneText } from '../../../scenes/scene-words.ts';
 import { Button } from '../../components/button.tsx';
 import { CopyField, Options, SelectField, TextField } from '../../components/fields.tsx';
 import { teachersPageName } from '../../navigation/page-names.ts';
-import { DeskPage, TeachBar } from '../bars/desk-page.tsx';
+import { SplitPage, TeachBar } from '../bars/split-page.tsx';
 import { sceneOptions, useKnownGroups } from '../../state/library/known-scenes.ts';
 import { saveScene } from '../../actions/lesson/scene-file.ts';
 import { openScene } from '../../actions/lesson/scene-player.ts';
 import { sceneAddress } from '../../actions/lesson/scene-address.ts';
 import { embedLesson } from '../../actions/lesson/share.ts';
-import { SAY_MAX, type Place } from '../../navigation/route.ts';
+import { SAY_MAX, type SceneAnchor } from '../../navigation/route.ts';
 import { copy } from '../../platform/copy.ts';
 import { linksLeadNowhere, usePublicAddress } from '../../platform/public-address.ts';
 import { LinkAdvice } from '../../panels/share/link-advice.tsx';
@@ -29,7 +29,7 @@ export function ClassLinks() {
   const [question, setQuestion] = useState(0);
   const [say, setSay] = useState('');
   if (chosen === undefined) return null;
-  const place: Place = {
+  const place: SceneAnchor = {
     ...(question > 0 && { question }),
     ...(say.trim() !== '' && { say: say.trim() }),
   };
@@ -38,7 +38,7 @@ export function ClassLinks() {
     setQuestion(0);
   };
   return (
-    <DeskPage
+    <SplitPage
       bar={<TeachBar page="links" />}
       label={teachersPageName('links')}
       words={
@@ -77,13 +77,13 @@ export function ClassLinks() {
           placeholder={t('Discuss it with your neighbor for two minutes.')}
           onChange={setSay}
         />
-        <TheLink scene={chosen} place={place} />
+        <LinkField scene={chosen} place={place} />
       </div>
-    </DeskPage>
+    </SplitPage>
   );
 }
 
-function TheLink({ scene, place }: { scene: Scene; place: Place }) {
+function LinkField({ scene, place }: { scene: Scene; place: SceneAnchor }) {
   usePublicAddress();
   const [copied, setCopied] = useState<string | null>(null);
   const made = sceneAddress(scene, place);

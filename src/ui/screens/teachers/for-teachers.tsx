@@ -10,12 +10,12 @@ import { navigate } from '../../navigation/navigate.ts';
 import { teachersPageName } from '../../navigation/page-names.ts';
 import type { TeachersPage } from '../../navigation/route.ts';
 import { useOffline } from '../../platform/offline.ts';
-import { DoorPage } from '../course/road-frame.tsx';
-import { ActionRow, Rows, SchedulesRow } from '../course/rows.tsx';
+import { LandingPage } from '../course/road-frame.tsx';
+import { ActionRow, RowGroup, SchedulesRow } from '../course/row-group.tsx';
 import { MakeLessons } from './make-lessons.tsx';
-import { OwnLessons, type Said } from './own-lessons.tsx';
+import { CustomLessons, type FeedbackMessage } from './custom-lessons.tsx';
 import { PlanCard } from './plan-card.tsx';
-import type { Say } from './stored-rows.tsx';
+import type { ShowFeedback } from './draft-rows.tsx';
 
 const PageRow = ({ page, ...row }: { page: TeachersPage; icon: IconName; about: string }) => (
   <ActionRow
@@ -40,11 +40,11 @@ function OfflineNote() {
 }
 
 export function ForTeachers() {
-  const [said, setSaid] = useState<Said | null>(null);
-  const say: Say = (words, undo) => setSaid({ words, undo });
-  const forget = (): void => setSaid(null);
+  const [feedback, setFeedback] = useState<FeedbackMessage | null>(null);
+  const say: ShowFeedback = (words, undo) => setFeedback({ words, undo });
+  const forget = (): void => setFeedback(null);
   return (
-    <DoorPage
+    <LandingPage
       title={t('For teachers')}
       about={t('Your students need only a browser. There is nothing to install, and no account.')}
     >
@@ -61,19 +61,19 @@ export function ForTeachers() {
         ))}
       </div>
       <div className="road-sheet">
-        <Rows icon="stage" title={t('In class')} about={t('Everybody sees the same cluster.')}>
+        <RowGroup icon="stage" title={t('In class')} about={t('Everybody sees the same cluster.')}>
           <PageRow page="handouts" icon="print" about={t('Print questions or answers')} />
           <PageRow page="links" icon="link" about={t('Open a lesson at any question')} />
           <SchedulesRow />
-        </Rows>
-        <Rows icon="flag" title={t('Homework')} about={t('Loom replays the work to grade it.')}>
+        </RowGroup>
+        <RowGroup icon="flag" title={t('Homework')} about={t('Loom replays the work to grade it.')}>
           <PageRow page="assignments" icon="list" about={t('Set homework with one file or link')} />
           <PageRow page="gradebook" icon="check" about={t('Check homework or single challenges')} />
-        </Rows>
+        </RowGroup>
         <MakeLessons say={say} />
       </div>
-      <OwnLessons said={said} say={say} forget={forget} />
+      <CustomLessons said={feedback} say={say} forget={forget} />
       <OfflineNote />
-    </DoorPage>
+    </LandingPage>
   );
 }

@@ -7,13 +7,13 @@ import { useScreenKind } from '../../components/use-size.ts';
 import { navigate } from '../../navigation/navigate.ts';
 import { askForFile } from '../../platform/file-text.ts';
 import { openWorkbench } from '../../actions/cluster-screen.ts';
-import { ActionRow, Rows } from '../course/rows.tsx';
+import { ActionRow, RowGroup } from '../course/row-group.tsx';
 import { CopyLesson } from '../authoring/copy-lesson.tsx';
 import { openEditor } from '../../state/library/editor-store.ts';
-import type { Say } from './stored-rows.tsx';
+import type { ShowFeedback } from './draft-rows.tsx';
 import { openLesson } from '../../actions/files/open-file.ts';
 
-export function MakeLessons({ say }: { readonly say: Say }) {
+export function MakeLessons({ say }: { readonly say: ShowFeedback }) {
   const { phone } = useScreenKind();
   const [isCopying, setCopying] = useState(false);
   const refuse = (name: string, reason: string): void =>
@@ -25,7 +25,7 @@ export function MakeLessons({ say }: { readonly say: Say }) {
     if (!opened.ok) refuse(file.name, opened.reason);
   };
   return (
-    <Rows icon="add" title={t('Make your own')} about={t('A lesson is one short text file.')}>
+    <RowGroup icon="add" title={t('Make your own')} about={t('A lesson is one short text file.')}>
       {!phone && (
         <>
           <ActionRow
@@ -61,6 +61,6 @@ export function MakeLessons({ say }: { readonly say: Say }) {
         about={t('Write a schedule, then choose Make a puzzle')}
         onClick={() => navigate({ screen: 'schedule', source: 'lost-update', mode: 'pessimistic' })}
       />
-    </Rows>
+    </RowGroup>
   );
 }

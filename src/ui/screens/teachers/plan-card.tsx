@@ -6,13 +6,13 @@ import { must } from '../../../base/assert.ts';
 import { fileNameOf } from '../../../grading/assignment.ts';
 import { classContent } from '../../../grading/class-file.ts';
 import { t } from '../../../language/translate.ts';
-import type { Plan } from '../../../lessons/plans.ts';
+import type { TeachingPlan } from '../../../lessons/plans.ts';
 import { isAsPlanned } from '../../../lessons/schedule.ts';
-import { presentPlan } from '../../actions/lesson/talk-slides.ts';
+import { presentPlan } from '../../actions/lesson/presentation-slides.ts';
 import { Button } from '../../components/button.tsx';
 import { navigate } from '../../navigation/navigate.ts';
 import { useClassFile } from '../../panels/share/use-class-file.ts';
-import { keepAssignment, usePlanned } from '../gradebook/assignments-store.ts';
+import { storeAssignment, usePlanned } from '../gradebook/assignments-store.ts';
 import { chooseAssignment } from '../gradebook/gradebook-store.ts';
 import { NewerPlan } from '../gradebook/newer-plan.tsx';
 import { totalWords } from '../gradebook/task-words.ts';
@@ -22,7 +22,13 @@ import { forgetCountdowns } from '../workshop/countdown.ts';
 const useWeeks = create<Readonly<Record<string, number>>>()(() => ({}));
 
 /** `children` is the button for the run sheet. */
-export function PlanCard({ plan, children }: { plan: Plan; children: ReactNode }): ReactNode {
+export function PlanCard({
+  plan,
+  children,
+}: {
+  plan: TeachingPlan;
+  children: ReactNode;
+}): ReactNode {
   const index = useWeeks((weeks) => weeks[plan.id] ?? 0);
   const { said, save } = useClassFile();
   const meeting = must(plan.meetings[index], 'a meeting');
@@ -30,7 +36,7 @@ export function PlanCard({ plan, children }: { plan: Plan; children: ReactNode }
   // Only the plan's original tasks are known to be ready for a class. The Assignments page checks any others first.
   const isChanged = !isAsPlanned(assignment);
   const adopt = (): void => {
-    keepAssignment(assignment);
+    storeAssignment(assignment);
     chooseAssignment(assignment.id);
   };
   const handOut = (): void => {

@@ -2,21 +2,21 @@
 
 import type { ReactNode } from 'react';
 import { assignmentTitle, keyOf, type Task } from '../../../grading/assignment.ts';
-import { taskTitle } from '../../../grading/own-rule.ts';
-import { inLanguage, type Text } from '../../../language/authored.ts';
+import { taskTitle } from '../../../grading/custom-rule.ts';
+import { inLanguage, type LocalizedText } from '../../../language/authored.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { PLANS, type Meeting } from '../../../lessons/plans.ts';
 import { BLOCK_NAMES, minutesFor, scheduleOf, type Slot } from '../../../lessons/schedule.ts';
 import { placeOfTask, totalMinutes } from '../../../lessons/tasks.ts';
-import { sayerOf } from '../../../scenes/scene-words.ts';
+import { sceneTextRenderer } from '../../../scenes/scene-words.ts';
 import { puzzleText } from '../../../puzzles/puzzle-words.ts';
-import { presentPlan } from '../../actions/lesson/talk-slides.ts';
+import { presentPlan } from '../../actions/lesson/presentation-slides.ts';
 import { Button } from '../../components/button.tsx';
 import { TableHead } from '../../components/table-head.tsx';
 import { useRoute } from '../../navigation/navigate.ts';
 import { teachersPageName } from '../../navigation/page-names.ts';
 import { printPage } from '../../platform/embedding.ts';
-import { DeskPage, TeachBar } from '../bars/desk-page.tsx';
+import { SplitPage, TeachBar } from '../bars/split-page.tsx';
 import { usePlanned } from '../gradebook/assignments-store.ts';
 import { taskNote } from '../gradebook/task-words.ts';
 import {
@@ -36,7 +36,7 @@ export function RunSheet(): ReactNode {
   // A URL that names no plan shows the list of plans.
   if (plan === undefined) return <ForTeachers />;
   return (
-    <DeskPage
+    <SplitPage
       bar={<TeachBar page="run-sheet" />}
       label={t('The assignment')}
       words={
@@ -67,7 +67,7 @@ export function RunSheet(): ReactNode {
           </footer>
         </article>
       </div>
-    </DeskPage>
+    </SplitPage>
   );
 }
 
@@ -152,9 +152,9 @@ function teachersNotes(task: Task): string {
     return paragraph(task.puzzle.hints.fix.map((hint) => puzzleText(task.puzzle, hint)));
   if (!('scene' in task)) return '';
   const { challenge, script } = task.scene;
-  const texts: readonly Text[] =
-    challenge?.hints ?? script.flatMap<Text>(({ ask }) => ask?.rule ?? []);
+  const texts: readonly LocalizedText[] =
+    challenge?.hints ?? script.flatMap<LocalizedText>(({ ask }) => ask?.rule ?? []);
   // A text with a placeholder makes sense only in a run.
   const plain = texts.filter((text) => !inLanguage(text).includes('{{'));
-  return paragraph(plain.map(sayerOf(task.scene)));
+  return paragraph(plain.map(sceneTextRenderer(task.scene)));
 }

@@ -5,7 +5,13 @@ import { plannedRevisions } from '../../../lessons/schedule.ts';
 import { readSceneLink } from '../../../scenes/scene-link.ts';
 import { openPage } from '../../../testing/dom/open-page.ts';
 import { assignmentWith } from '../../../testing/fixtures/class.ts';
-import { addFiles, desk, packedBy, QUIZ, savedBy } from '../../../testing/dom/teachers-desk.ts';
+import {
+  addFiles,
+  teacherOptions,
+  packedBy,
+  QUIZ,
+  savedBy,
+} from '../../../testing/dom/teacher-fixtures.ts';
 import { EXERCISE } from '../../../testing/release/authored.ts';
 
 const ADDRESS = '?teachers&storage=memory';
@@ -28,7 +34,7 @@ test('a plan’s card saves and edits the chosen week', async () => {
 test('a run sheet follows the teacher’s copy until the new plan is chosen, and starts the slides at a row', async () => {
   const page = await openPage(
     ADDRESS,
-    desk([assignmentWith([{ lesson: QUIZ }], { id: 'tikv-90' })]),
+    teacherOptions([assignmentWith([{ lesson: QUIZ }], { id: 'tikv-90' })]),
   );
   await page.click('Run sheet', { within: 'TiKV in 90 minutes' });
   expect(page.text('Run sheet')).toContain('1. Quiz Lesson · 2 min Stores can fail.');
@@ -48,7 +54,7 @@ test('a run sheet follows the teacher’s copy until the new plan is chosen, and
 });
 
 test('own lessons are saved, removed and restored, and only checked ones go to the class', async () => {
-  const page = await openPage(ADDRESS, desk());
+  const page = await openPage(ADDRESS, teacherOptions());
   expect((await savedBy(page, 'Save Outage as a file')).text).toContain('solution:');
 
   await page.click('Remove Outage');
@@ -65,7 +71,7 @@ test('own lessons are saved, removed and restored, and only checked ones go to t
 });
 
 test('a class link has the lesson, the question and the teacher’s sentence', async () => {
-  const page = await openPage(ADDRESS, desk());
+  const page = await openPage(ADDRESS, teacherOptions());
   await page.click(/^Class links/);
   await page.fill('Lesson or challenge', 'two-stores');
   await page.fill('Begins', '1');
@@ -88,7 +94,7 @@ test('a class link has the lesson, the question and the teacher’s sentence', a
 });
 
 test('a handout has answers and page breaks only on request', async () => {
-  const page = await openPage(ADDRESS, desk());
+  const page = await openPage(ADDRESS, teacherOptions());
   await page.click(/^Handouts/);
   await page.fill('Lesson', 'quiz');
   expect(page.texts('option')).not.toContain('Outage');
@@ -106,13 +112,13 @@ test('a handout has answers and page breaks only on request', async () => {
 });
 
 test('the link to an own challenge has no solution, and trying it keeps the author’s', async () => {
-  const page = await openPage(ADDRESS, desk());
+  const page = await openPage(ADDRESS, teacherOptions());
   await page.click('Copy a link to Outage');
   const link = await page.clipboard();
   expect(readSceneLink(new URL(link).hash)).toMatchObject({ scene: { id: 'outage' } });
   expect(JSON.stringify(readSceneLink(new URL(link).hash))).not.toContain('kill s1');
 
-  const tried = await openPage(link, desk());
+  const tried = await openPage(link, teacherOptions());
   expect(tried.text()).toContain('Stop S1 and S2.');
   expect(tried.window.localStorage.getItem('loom.scene.1')).toContain('kill s1');
 });

@@ -7,13 +7,13 @@ import {
   actionsIn,
   changeProblem,
   changedCommand,
-  stepOf,
+  killStepOf,
 } from '../../../lab/what-if/change.ts';
 import { t } from '../../../language/translate.ts';
 import { seconds } from '../../../projections/state/format.ts';
 import type { Recording } from '../../../sim/recording.ts';
 import { Button } from '../../components/button.tsx';
-import { givesAway } from '../../../projections/topics/wording/voice.ts';
+import { revealsRule } from '../../../projections/topics/wording/perspective.ts';
 import { sentence } from '../../components/sentence.tsx';
 import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { nudged } from './choose-change.ts';
@@ -28,14 +28,14 @@ interface Props {
 const NEIGHBORS = 150;
 
 export const ChangeForm = memo(function ChangeForm({ recording, change, onChange }: Props) {
-  const { index, at: given, command } = changedCommand(recording, change);
+  const { index, at: issuedAt, command } = changedCommand(recording, change);
   const isRuleSecret = useScene(isCaseOpen);
   const options = useMemo(() => {
     const near = actionsIn(recording).filter(
       (action) => Math.abs(action.index - index) <= NEIGHBORS,
     );
     return near.map((action) => {
-      const isHidden = action.asked.some((each) => givesAway(each, { isRuleSecret }));
+      const isHidden = action.asked.some((each) => revealsRule(each, { isRuleSecret }));
       return (
         <option key={action.index} value={action.index} disabled={isHidden}>
           {action.index + 1}. {isHidden ? t('hidden until you answer') : actionLine(action)} (
@@ -53,7 +53,7 @@ export const ChangeForm = memo(function ChangeForm({ recording, change, onChange
       </Button>
     );
   };
-  const millis = Math.floor((change.type === 'move' ? change.at : given) / 1000);
+  const millis = Math.floor((change.type === 'move' ? change.at : issuedAt) / 1000);
   const last = recording.end?.at ?? 0;
   const moveTo = (field: HTMLInputElement): void => {
     const typed = Math.round(field.valueAsNumber * 1000);
@@ -80,7 +80,7 @@ export const ChangeForm = memo(function ChangeForm({ recording, change, onChange
       </Button>
       {nudge(-1, t('Earlier'))}
       {nudge(1, t('Later'))}
-      {stepOf(command) === null && (
+      {killStepOf(command) === null && (
         <label>
           {sentence('at{field}s', {
             field: (

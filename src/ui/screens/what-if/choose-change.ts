@@ -1,7 +1,7 @@
 // Works out where the Earlier and Later buttons move a command.
 
 import type { CommandChange } from '../../../lab/verbs/verb.ts';
-import { closedAround, changedCommand, stepOf } from '../../../lab/what-if/change.ts';
+import { forbiddenSpan, changedCommand, killStepOf } from '../../../lab/what-if/change.ts';
 import type { Recording } from '../../../sim/recording.ts';
 import { COMMIT_STEPS } from '../../../tikv/client/commit-step.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -10,7 +10,7 @@ import type { Micros } from '../../../tikv/ids.ts';
  * How far one press of Earlier or Later moves a command. It is about one round trip on the default network, which is
  * enough to change the order of two events.
  */
-const MOMENT: Micros = 50_000;
+const NUDGE: Micros = 50_000;
 
 /** Returns a change that runs the command slightly earlier or later than `change` does, or null if it cannot move. */
 export function nudged(
@@ -19,20 +19,20 @@ export function nudged(
   by: 1 | -1,
 ): CommandChange | null {
   const { index } = change;
-  const { at: given, command } = changedCommand(recording, change);
-  const planned = stepOf(command);
+  const { at: issuedAt, command } = changedCommand(recording, change);
+  const planned = killStepOf(command);
   if (planned !== null) {
     const beside = (from: typeof planned) => COMMIT_STEPS[COMMIT_STEPS.indexOf(from) + by];
     const next = beside(change.type === 'step' ? change.step : planned);
     const step = next === planned ? beside(planned) : next;
     return step === undefined ? null : { type: 'step', index, step };
   }
-  const from = change.type === 'move' ? change.at : given;
-  const next = from + by * MOMENT;
-  const wanted = next === given ? next + by * MOMENT : next;
-  const at = Math.min(recording.end?.at ?? 0, Math.max(0, wanted));
-  const closed = closedAround(recording, index, at);
+  const from = change.type === 'move' ? change.at : issuedAt;
+  const next = from + by * NUDGE;
+  const target = next === issuedAt ? next + by * NUDGE : next;
+  const at = Math.min(recording.end?.at ?? 0, Math.max(0, target));
+  const closed = forbiddenSpan(recording, index, at);
   const free = closed === null ? at : by > 0 ? closed.to : closed.from - 1;
-  const hasRoom = free >= 0 && free !== from && closedAround(recording, index, free) === null;
+  const hasRoom = free >= 0 && free !== from && forbiddenSpan(recording, index, free) === null;
   return hasRoom ? { type: 'move', index, at: free } : null;
 }

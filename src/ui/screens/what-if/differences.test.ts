@@ -2,11 +2,11 @@
 
 import { expect, test } from 'vitest';
 import { openRowsOf } from '../../../projections/pictures/cluster/cards.ts';
-import { tableOf } from '../../../projections/pictures/cluster/rows.ts';
+import { replicaTableOf } from '../../../projections/pictures/cluster/rows.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { QUIET_PD } from '../../../storm/run/quiet-pd.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
-import { contrastOf, differencesOf } from './differences.ts';
+import { historyDiffOf, differencesOf } from './differences.ts';
 
 async function after(lines: string): Promise<World> {
   const lab = await labOf(2, { stores: 3, settings: QUIET_PD, broken: [] }, () => undefined);
@@ -15,7 +15,7 @@ async function after(lines: string): Promise<World> {
 }
 
 function tagged(world: World, beside: World): Map<string, string | null> {
-  const open = tableOf(world).rows.map(({ startKey }) => startKey);
+  const open = replicaTableOf(world).rows.map(({ startKey }) => startKey);
   const { cards } = openRowsOf(world, world.at, {
     open,
     tiles: 4,
@@ -24,7 +24,7 @@ function tagged(world: World, beside: World): Map<string, string | null> {
     inUse: [],
     detail: 'plain',
   });
-  return differencesOf(contrastOf(world, beside), cards);
+  return differencesOf(historyDiffOf(world, beside), cards);
 }
 
 test('a kill tags the dead store and the new leader, and equal histories have no tags', async () => {
@@ -43,7 +43,7 @@ test('a key that only one history has is named in both, and its row opens first'
     'zoe = 5',
   ]);
   expect([...tagged(written, without).values()]).toContain('no zoe');
-  expect(contrastOf(without, written)).toMatchObject({ changed: 1, regions: [1] });
+  expect(historyDiffOf(without, written)).toMatchObject({ changed: 1, regions: [1] });
 });
 
 test('a lock is a difference, although readers get the same value', async () => {
@@ -52,5 +52,5 @@ test('a lock is a difference, although readers get the same value', async () => 
   const whole = await after(move);
   const torn = await after(`${move}; wait until {txn('A').phase == 'committing'}; kill c1`);
   expect(new Set(tagged(whole, torn).values())).toEqual(new Set(['down', 'zoe locked', null]));
-  expect(contrastOf(whole, torn).changed).toBe(0);
+  expect(historyDiffOf(whole, torn).changed).toBe(0);
 });

@@ -2,21 +2,21 @@
 // keys.
 
 import type { Bytes } from '../../../base/bytes.ts';
-import { keyPairs } from '../../../lab/what-if/data.ts';
+import { keyPairs } from '../../../lab/what-if/key-values.ts';
 import { t } from '../../../language/translate.ts';
 import { requestWords } from '../../../projections/topics/clients/request-words.ts';
 import {
   hasManyRegions,
   isAlive,
   leaderOf,
-} from '../../../projections/topics/cluster/questions.ts';
-import type { Card } from '../../../projections/pictures/cluster/cards.ts';
-import { brief } from '../../../projections/pictures/cluster/entry-label.ts';
-import type { HeldKey, ListedKey } from '../../../projections/pictures/cluster/parts.ts';
-import { heldKey } from '../../../projections/pictures/cluster/replica-keys.ts';
-import { replicasOn, rowAt, tableOf } from '../../../projections/pictures/cluster/rows.ts';
+} from '../../../projections/topics/cluster/selectors.ts';
+import type { CardModel } from '../../../projections/pictures/cluster/cards.ts';
+import { clipBytes } from '../../../projections/pictures/cluster/entry-label.ts';
+import type { ReplicaKey, ListedKey } from '../../../projections/pictures/cluster/parts.ts';
+import { replicaKey } from '../../../projections/pictures/cluster/replica-keys.ts';
+import { replicasOn, rowAt, replicaTableOf } from '../../../projections/pictures/cluster/rows.ts';
 import { roleOf } from '../../../projections/topics/raft/replica-status.ts';
-import { standingWord } from '../../../projections/topics/raft/replica-words.ts';
+import { roleLabel } from '../../../projections/topics/raft/replica-words.ts';
 import { series } from '../../../projections/state/format.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -28,7 +28,7 @@ import { idOf } from '../../views/cluster/layout/layout.ts';
 
 type Key = Pick<ListedKey, 'space' | 'key' | 'bound'>;
 
-export interface Contrast {
+export interface HistoryDiff {
   readonly world: World;
   readonly beside: World;
   /** The keys that read differently in the two histories, or that are locked in only one. */
@@ -39,12 +39,12 @@ export interface Contrast {
   readonly regions: readonly RegionId[];
 }
 
-export function contrastOf(world: World, beside: World): Contrast {
+export function historyDiffOf(world: World, beside: World): HistoryDiff {
   const pairs = keyPairs(world, beside);
   const keys = pairs
     .filter(({ yours, other }) => yours.value !== other.value || yours.locked !== other.locked)
     .map(({ yours: { space, key } }) => ({ space, key, bound: boundOf(space, key) }));
-  const { rows } = tableOf(world);
+  const { rows } = replicaTableOf(world);
   const regions = [
     ...keys.flatMap(({ bound }) => rows[rowAt(rows, bound)] ?? []),
     ...rows.filter(
@@ -57,10 +57,10 @@ export function contrastOf(world: World, beside: World): Contrast {
 
 /** Describes the other history's state of each entity that differs, by box id. A key is described on its replica's card. */
 export function differencesOf(
-  contrast: Contrast,
-  cards: readonly Card[],
+  diff: HistoryDiff,
+  cards: readonly CardModel[],
 ): Map<string, string | null> {
-  const { world, beside } = contrast;
+  const { world, beside } = diff;
   const found = new Map<string, string | null>();
   for (const node of Object.keys(world.nodes)) {
     const here = nodeFacts(world, node);
@@ -72,8 +72,8 @@ export function differencesOf(
     // The store's status tag is more useful than a list of everything it missed.
     if (beside.nodes[store]?.status !== world.nodes[store]?.status) continue;
     const id = hasManyRegions(world) ? idOf.card(card) : store;
-    const keys = keyDifferences(contrast, card);
-    const words = [found.get(id) ?? roleDifference(contrast, card) ?? [], ...keys.values()].flat();
+    const keys = keyDifferences(diff, card);
+    const words = [found.get(id) ?? roleDifference(diff, card) ?? [], ...keys.values()].flat();
     if (words.length > 0)
       found.set(id, series(words.length > 2 ? [...words.slice(0, 2), '…'] : words));
     for (const bound of keys.keys()) found.set(idOf.tile(store, bound), null);
@@ -94,37 +94,38 @@ function nodeFacts(world: World, node: NodeId): string[] {
 
 /** Replicas are matched by their keys, because the histories may give their Regions different ids. */
 function replicaAt(world: World, store: NodeId, bound: Bytes): Replica | undefined {
-  const { rows, replicas } = tableOf(world);
+  const { rows, replicas } = replicaTableOf(world);
   return replicas.get(store)?.[rowAt(rows, bound)];
 }
 
-function roleDifference({ world, beside }: Contrast, { store, startKey }: Card): string | null {
+function roleDifference(
+  { world, beside }: HistoryDiff,
+  { store, startKey }: CardModel,
+): string | null {
   const [here, there] = [world, beside].map((each) => replicaAt(each, store, startKey));
   if (here === undefined || there === undefined) return t('not there');
-  return isAlive(world, store) && roleOf(here) !== roleOf(there)
-    ? standingWord(roleOf(there))
-    : null;
+  return isAlive(world, store) && roleOf(here) !== roleOf(there) ? roleLabel(roleOf(there)) : null;
 }
 
 /** Also describes keys that exist only in the other history, although they have no tile. */
-function keyDifferences({ world, beside, keys }: Contrast, card: Card): Map<Bytes, string> {
+function keyDifferences({ world, beside, keys }: HistoryDiff, card: CardModel): Map<Bytes, string> {
   const drawn = card.parts.flatMap(({ tiles }) => tiles);
   const found = new Map<Bytes, string>();
   for (const key of [...drawn, ...keys.filter(({ bound }) => regionHolds(card, bound))]) {
     const [here, there] = [world, beside].map((each) => {
       const replica = replicaAt(each, card.store, key.bound);
-      return replica && heldKey(each, replica, key, each.at);
+      return replica && replicaKey(each, replica, key, each.at);
     });
-    const words = here && there && keyDifference(brief(key.key), here, there);
+    const words = here && there && keyDifference(clipBytes(key.key), here, there);
     if (words) found.set(key.bound, words);
   }
   return found;
 }
 
-function keyDifference(key: string, here: HeldKey, there: HeldKey): string | null {
+function keyDifference(key: string, here: ReplicaKey, there: ReplicaKey): string | null {
   if (here.state === 'not-kept' || there.state === 'not-kept') return null;
   if (there.lock && !here.lock) return t('{list} locked', { list: key });
   if (here.value !== there.value)
-    return there.value === null ? t('no {key}', { key }) : `${key} = ${brief(there.value)}`;
+    return there.value === null ? t('no {key}', { key }) : `${key} = ${clipBytes(there.value)}`;
   return here.lock && !there.lock ? t('{key} not locked', { key }) : null;
 }

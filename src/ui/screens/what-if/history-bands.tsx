@@ -2,10 +2,10 @@
 // playhead for both.
 
 import { memo, useMemo } from 'react';
-import type { Playable } from '../../../lab/what-if/frames.ts';
-import type { Asked } from '../../../lab/what-if/outcome.ts';
-import { endingOf } from '../../../lab/what-if/verdict.ts';
-import type { Side } from '../../../lab/what-if/what-if.ts';
+import type { PlayableWhatIf } from '../../../lab/what-if/frames.ts';
+import type { RequestedOp } from '../../../lab/what-if/outcome.ts';
+import { operationStatus } from '../../../lab/what-if/verdict.ts';
+import type { WhatIfSide } from '../../../lab/what-if/what-if.ts';
 import { t } from '../../../language/translate.ts';
 import { shortClock } from '../../../projections/state/format.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -16,16 +16,22 @@ import { useScreenKind, useSize } from '../../components/use-size.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { AxisTicks, Band } from '../../panels/timeline/time-band.tsx';
 import { layoutTimeline, type TimelineLayout } from '../../panels/timeline/timeline-layout.ts';
-import { nameOf, operationWords, SIDES, stretchesOf, type Stretch } from './what-if-model.ts';
+import {
+  historyNameOf,
+  operationWords,
+  SIDES,
+  bandSegmentsOf,
+  type BandSegment,
+} from './what-if-model.ts';
 
 interface Props {
-  readonly result: Playable;
+  readonly result: PlayableWhatIf;
   /** The end of the visible time range. */
   readonly until: Micros;
   readonly at: Micros;
-  readonly shown: Side | 'both';
+  readonly shown: WhatIfSide | 'both';
   readonly onSeek: (at: Micros) => void;
-  readonly onShow: (side: Side) => void;
+  readonly onShow: (side: WhatIfSide) => void;
 }
 
 const BAND = 32;
@@ -104,7 +110,7 @@ export function HistoryBands({ result, until, at, shown, onSeek, onShow }: Props
             aria-pressed={shown === side}
             onClick={() => onShow(side)}
           >
-            {nameOf(scene, result, side)}
+            {historyNameOf(scene, result, side)}
             <small aria-hidden="true">
               {shown === side || shown === 'both' ? t('shown above') : SHORTCUTS[side]}
             </small>
@@ -125,8 +131,8 @@ const Drawing = memo(function Drawing({ result, layout, from, until, shown, phon
   const { fork, end, firstDifference } = result;
   const x = layout.x(fork);
   const stem = Math.max(layout.left, x - 44);
-  const stretches = useMemo(
-    () => ({ yours: stretchesOf(result.yours, end), other: stretchesOf(result.other, end) }),
+  const segments = useMemo(
+    () => ({ yours: bandSegmentsOf(result.yours, end), other: bandSegmentsOf(result.other, end) }),
     [result, end],
   );
   const words = t('First difference: {firstDifference}', { firstDifference });
@@ -148,7 +154,7 @@ const Drawing = memo(function Drawing({ result, layout, from, until, shown, phon
               d={`M${stem} ${shared - half}C${curve(-half)} ${x} ${y - half}v${BAND}C${back} ${stem} ${shared + half}Z`}
             />
             <Bands
-              stretches={stretches[side]}
+              stretches={segments[side]}
               layout={layout}
               left={x}
               right={layout.right}
@@ -174,7 +180,7 @@ const Drawing = memo(function Drawing({ result, layout, from, until, shown, phon
         );
       })}
       <Bands
-        stretches={stretches.yours.filter((each) => each.from < fork && each.to > from)}
+        stretches={segments.yours.filter((each) => each.from < fork && each.to > from)}
         layout={layout}
         left={layout.left}
         right={stem}
@@ -195,15 +201,15 @@ const Drawing = memo(function Drawing({ result, layout, from, until, shown, phon
 });
 
 interface BandProps {
-  readonly stretches: readonly Stretch[];
+  readonly stretches: readonly BandSegment[];
   readonly layout: TimelineLayout;
   readonly left: number;
   readonly right: number;
   readonly y: number;
 }
 
-function Bands({ stretches, layout, left, right, y }: BandProps) {
-  return stretches.map(({ from, to, words, shortWords, look }, i) => {
+function Bands({ stretches: segments, layout, left, right, y }: BandProps) {
+  return segments.map(({ from, to, words, shortWords, look }, i) => {
     // Leave a gap between a segment and the previous one.
     const x = Math.max(left, layout.x(from) + 1);
     const box = { x, y, width: Math.min(right, layout.x(to)) - x, height: BAND };
@@ -218,29 +224,29 @@ function Operations({
   layout,
   y,
 }: {
-  operations: readonly Asked[];
+  operations: readonly RequestedOp[];
   layout: TimelineLayout;
   y: number;
 }) {
   // Operations that start together share a line, so only the longest has room for a label after it.
-  const endOf = ({ endedAt }: Asked): number =>
+  const endOf = ({ endedAt }: RequestedOp): number =>
     endedAt === null ? layout.right : layout.x(endedAt);
   const inOrder = operations.toSorted((a, b) => a.startedAt - b.startedAt || endOf(a) - endOf(b));
-  return inOrder.slice(0, OPERATIONS_MAX).map((asked, i, all) => {
-    const from = layout.x(asked.startedAt);
-    const to = endOf(asked);
+  return inOrder.slice(0, OPERATIONS_MAX).map((operation, i, all) => {
+    const from = layout.x(operation.startedAt);
+    const to = endOf(operation);
     const next = all[i + 1];
     const room = (next === undefined ? layout.right : layout.x(next.startedAt)) - to - 14;
-    const words = operationWords(asked);
+    const words = operationWords(operation);
     const needed = textWidth(words, 13);
     // The last operation's label may go on top of its line, or before it if it is the only operation.
     const before = all.length === 1 && from - needed - 10 > layout.left ? from - needed - 10 : null;
     const inside = next === undefined && to - from > needed + 30 ? to - needed - 14 : before;
     const x = room > needed ? to + 12 : inside;
     return (
-      <g key={asked.id} className="what-if-operation" data-ending={endingOf(asked)}>
+      <g key={operation.id} className="what-if-operation" data-ending={operationStatus(operation)}>
         <path d={`M${from} ${y - 5}v10m0 -5H${to}`} />
-        {asked.endedAt !== null && asked.endedAt <= layout.window.to && (
+        {operation.endedAt !== null && operation.endedAt <= layout.window.to && (
           <circle cx={to} cy={y} r={5} />
         )}
         {x !== null && (

@@ -1,23 +1,23 @@
 // Draws one of the two runs that What if compares, at the selected time, and marks where it differs from the other.
 
 import { useMemo, type ReactNode } from 'react';
-import { isPartial } from '../../../lab/what-if/data.ts';
+import { isPartial } from '../../../lab/what-if/key-values.ts';
 import { t } from '../../../language/translate.ts';
-import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shown.ts';
-import { hasManyRegions } from '../../../projections/topics/cluster/questions.ts';
-import type { Card } from '../../../projections/pictures/cluster/cards.ts';
+import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shows-traffic.ts';
+import { hasManyRegions } from '../../../projections/topics/cluster/selectors.ts';
+import type { CardModel } from '../../../projections/pictures/cluster/cards.ts';
 import { capital } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
-import { regionShown } from '../../state/cluster/readings.ts';
+import { regionShown } from '../../state/cluster/world-queries.ts';
 import { needsColumns } from '../../state/view/regions-shown.ts';
 import { DetachedPicture } from '../../views/cluster/detached-picture.tsx';
 import { tileIds } from '../../views/cluster/layout/glide.ts';
 import { idOf } from '../../views/cluster/layout/layout.ts';
 import type { Tag, Tags } from '../../views/cluster/parts/tags.tsx';
 import type { PictureOptions } from '../../views/cluster/picture-options.ts';
-import { contrastOf, differencesOf, type Contrast } from './differences.ts';
-import { stateOf } from './what-if-model.ts';
+import { historyDiffOf, differencesOf, type HistoryDiff } from './differences.ts';
+import { clusterStateOf } from './what-if-model.ts';
 
 interface Props extends Required<Pick<PictureOptions, 'cast'>> {
   readonly world: World;
@@ -32,16 +32,16 @@ interface Props extends Required<Pick<PictureOptions, 'cast'>> {
 
 export function HistoryPicture(props: Props): ReactNode {
   const { world, beside, besideName, chosen, onChoose } = props;
-  const contrast = useMemo(() => contrastOf(world, beside), [world, beside]);
-  const keys = useMemo(() => contrast.keys.map(({ bound }) => bound), [contrast]);
-  const { look, words: state } = useMemo(() => stateOf(world), [world]);
+  const diff = useMemo(() => historyDiffOf(world, beside), [world, beside]);
+  const keys = useMemo(() => diff.keys.map(({ bound }) => bound), [diff]);
+  const { look, words: state } = useMemo(() => clusterStateOf(world), [world]);
   const hasRates = showsTraffic(world);
-  const tagsOf = (cards: readonly Card[]): Tags => {
+  const tagsOf = (cards: readonly CardModel[]): Tags => {
     // Do not mark differences while generated traffic is shown. Nearly every key differs then, and the marks would
     // cover the stores' queues.
     if (hasRates) return chosen === null ? {} : { [chosen]: { look: 'chosen', words: null } };
     const tags: Record<string, Tag> = {};
-    for (const [id, words] of differencesOf(contrast, cards))
+    for (const [id, words] of differencesOf(diff, cards))
       tags[id] = {
         look: 'note',
         tone: 'replication',
@@ -60,7 +60,7 @@ export function HistoryPicture(props: Props): ReactNode {
         <strong>
           {t('{headline}.', { headline: look === 'locked' ? state : capital(state) })}
         </strong>{' '}
-        {besideName !== null && verdictOf(contrast)}
+        {besideName !== null && verdictOf(diff)}
       </p>
       <DetachedPicture
         world={world}
@@ -70,7 +70,7 @@ export function HistoryPicture(props: Props): ReactNode {
         detail="plain"
         keys={keys}
         isExcerpt={besideName === null && hasManyRegions(world)}
-        regions={contrast.regions}
+        regions={diff.regions}
         tagsOf={tagsOf}
         hasMessages={!hasRates}
         onNode={(node) => {
@@ -82,7 +82,7 @@ export function HistoryPicture(props: Props): ReactNode {
   );
 }
 
-function verdictOf({ world, beside, changed: count }: Contrast): string | null {
+function verdictOf({ world, beside, changed: count }: HistoryDiff): string | null {
   if (count > 0) return t('{count, plural, one {# key differs} other {# keys differ}}.', { count });
   return isPartial(world, beside) ? null : t('The data is the same in both.');
 }

@@ -2,15 +2,15 @@
 
 import { useEffect, useRef, useState } from 'react';
 import { startReplays } from '../../../browser/page/replays.ts';
-import type { Change } from '../../../lab/verbs/verb.ts';
-import type { Playable } from '../../../lab/what-if/frames.ts';
-import type { Voice } from '../../../projections/topics/wording/voice.ts';
+import type { WhatIfChange } from '../../../lab/verbs/verb.ts';
+import type { PlayableWhatIf } from '../../../lab/what-if/frames.ts';
+import type { Perspective } from '../../../projections/topics/wording/perspective.ts';
 import type { Recording } from '../../../sim/recording.ts';
 import { every } from '../../clock/timers.ts';
 
-export interface Comparing {
+export interface ComparisonState {
   /** The newest result. It stays on the screen while the next one is computed. */
-  readonly result: Playable | null;
+  readonly result: PlayableWhatIf | null;
   /** The fraction of the work that is done, or null if the result is up to date. */
   readonly progress: number | null;
   readonly failure: string | null;
@@ -20,10 +20,10 @@ const POLL_MS = 200;
 
 export function useComparison(
   recording: Recording,
-  change: Change,
-  { actor, isRuleSecret }: Voice,
-): Comparing {
-  const [state, setState] = useState<Comparing>({ result: null, progress: 0, failure: null });
+  change: WhatIfChange,
+  { actor, isRuleSecret }: Perspective,
+): ComparisonState {
+  const [state, setState] = useState<ComparisonState>({ result: null, progress: 0, failure: null });
   const thread = useRef<ReturnType<typeof startReplays> | null>(null);
   useEffect(() => {
     const started = startReplays();
@@ -31,9 +31,9 @@ export function useComparison(
     return () => void started.then(({ end }) => end());
   }, []);
   useEffect(() => {
-    let isWanted = true;
-    const update = (next: Partial<Comparing>): void => {
-      if (isWanted) setState((old) => ({ ...old, ...next }));
+    let isCurrent = true;
+    const update = (next: Partial<ComparisonState>): void => {
+      if (isCurrent) setState((old) => ({ ...old, ...next }));
     };
     const stopPolling = every(POLL_MS, () => {
       const asked = thread.current?.then(({ call }) => call.whatIfProgress());
@@ -41,7 +41,7 @@ export function useComparison(
       asked?.then((progress) => update({ progress })).catch(() => undefined);
     });
     const stop = (): void => {
-      isWanted = false;
+      isCurrent = false;
       stopPolling();
     };
     update({ progress: 0, failure: null });

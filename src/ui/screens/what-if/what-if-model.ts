@@ -2,17 +2,17 @@
 
 import { countWhile } from '../../../base/sorted.ts';
 import { must } from '../../../base/assert.ts';
-import type { Change } from '../../../lab/verbs/verb.ts';
+import type { WhatIfChange } from '../../../lab/verbs/verb.ts';
 import { changeWords, type ChangeWords } from '../../../lab/what-if/change-words.ts';
 import { changedCommand } from '../../../lab/what-if/change.ts';
-import type { Filmed, Frame, Playable } from '../../../lab/what-if/frames.ts';
-import type { Asked } from '../../../lab/what-if/outcome.ts';
-import { endingOf } from '../../../lab/what-if/verdict.ts';
-import type { Side } from '../../../lab/what-if/what-if.ts';
+import type { HistoryFrames, WorldFrame, PlayableWhatIf } from '../../../lab/what-if/frames.ts';
+import type { RequestedOp } from '../../../lab/what-if/outcome.ts';
+import { operationStatus } from '../../../lab/what-if/verdict.ts';
+import type { WhatIfSide } from '../../../lab/what-if/what-if.ts';
 import { t } from '../../../language/translate.ts';
-import { versionsNow } from '../../../projections/topics/transactions/key-home.ts';
-import { hasManyRegions, leaderOf } from '../../../projections/topics/cluster/questions.ts';
-import type { Cast } from '../../../projections/pictures/cluster/overview.ts';
+import { versionsNow } from '../../../projections/topics/transactions/key-lookup.ts';
+import { hasManyRegions, leaderOf } from '../../../projections/topics/cluster/selectors.ts';
+import type { VisibleNodes } from '../../../projections/pictures/cluster/overview.ts';
 import {
   regionStatus,
   type RegionStatus,
@@ -22,17 +22,21 @@ import type { World } from '../../../projections/state/world.ts';
 import { requestWords } from '../../../projections/topics/clients/request-words.ts';
 import type { Recording } from '../../../sim/recording.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { regionShown } from '../../state/cluster/readings.ts';
+import { regionShown } from '../../state/cluster/world-queries.ts';
 import type { SceneState } from '../../state/lesson/scene-store.ts';
-import { voiceAt, voiceOfRun } from '../../state/lesson/scene-voice.ts';
+import { perspectiveAt, perspectiveOfRun } from '../../state/lesson/scene-perspective.ts';
 
-export const SIDES: readonly Side[] = ['yours', 'other'];
+export const SIDES: readonly WhatIfSide[] = ['yours', 'other'];
 
-export const opposite = (side: Side): Side => (side === 'yours' ? 'other' : 'yours');
+export const opposite = (side: WhatIfSide): WhatIfSide => (side === 'yours' ? 'other' : 'yours');
 
-export const isOwnRun = (scene: SceneState): boolean => voiceOfRun(scene).actor === 'you';
+export const isOwnRun = (scene: SceneState): boolean => perspectiveOfRun(scene).actor === 'you';
 
-export function nameOf(scene: SceneState, { name }: Playable, side: Side): string {
+export function historyNameOf(
+  scene: SceneState,
+  { name }: PlayableWhatIf,
+  side: WhatIfSide,
+): string {
   if (side === 'other') return name;
   return isOwnRun(scene) ? t('Your run') : t('The lesson’s run');
 }
@@ -44,18 +48,21 @@ export function nameOf(scene: SceneState, { name }: Playable, side: Side): strin
 export const changeInScene = (
   scene: SceneState,
   recording: Recording,
-  change: Change,
+  change: WhatIfChange,
 ): ChangeWords =>
   changeWords(
     recording,
     change,
-    voiceAt(scene, (change.type === 'rule-off' ? change : changedCommand(recording, change)).at),
+    perspectiveAt(
+      scene,
+      (change.type === 'rule-off' ? change : changedCommand(recording, change)).at,
+    ),
   );
 
-export const worldAt = ({ frames }: Filmed, at: Micros): World =>
+export const worldAt = ({ frames }: HistoryFrames, at: Micros): World =>
   must(frames[Math.max(0, countWhile(frames, (frame) => frame.at <= at) - 1)], 'a frame').world;
 
-const isOnlyRaft = ({ world }: Frame): boolean =>
+const isOnlyRaft = ({ world }: WorldFrame): boolean =>
   !hasManyRegions(world) &&
   world.transactions.list.length === 0 &&
   Object.values(world.nodes).every(({ kind, status }) => kind === 'store' || status === 'up');
@@ -64,10 +71,10 @@ const isOnlyRaft = ({ world }: Frame): boolean =>
  * Chooses the nodes to draw. With one Region and only raw requests, the timelines already show what the clients did, so
  * the picture needs only the stores, unless a client or PD goes down.
  */
-export const castOf = ({ yours, other }: Playable): Cast =>
+export const castOf = ({ yours, other }: PlayableWhatIf): VisibleNodes =>
   [...yours.frames, ...other.frames].every(isOnlyRaft) ? 'stores' : 'all';
 
-export interface Stretch {
+export interface BandSegment {
   readonly from: Micros;
   readonly to: Micros;
   readonly words: string;
@@ -92,7 +99,7 @@ const HAS_WORKING_LEADER: Readonly<Record<RegionStatus['kind'], boolean>> = {
  * Summarizes the cluster's state in a short label. In order of priority, it reports a missing leader, locked keys or
  * the current leader.
  */
-export function stateOf(world: World): Pick<Stretch, 'words' | 'look'> {
+export function clusterStateOf(world: World): Pick<BandSegment, 'words' | 'look'> {
   const regions = Object.keys(world.regions).map(Number);
   const isMany = regions.length > 1;
   const unled = regions.filter((region) => !HAS_WORKING_LEADER[regionStatus(world, region).kind]);
@@ -121,9 +128,9 @@ export function stateOf(world: World): Pick<Stretch, 'words' | 'look'> {
   };
 }
 
-export function stretchesOf({ frames }: Filmed, end: Micros): Stretch[] {
+export function bandSegmentsOf({ frames }: HistoryFrames, end: Micros): BandSegment[] {
   const starts = frames
-    .map(({ at, world }) => ({ from: at, ...stateOf(world) }))
+    .map(({ at, world }) => ({ from: at, ...clusterStateOf(world) }))
     .filter(({ words }, i, all) => words !== all[i - 1]?.words);
   return starts.map((start, i) => {
     const next = starts[i + 1]?.from;
@@ -135,15 +142,15 @@ export function stretchesOf({ frames }: Filmed, end: Micros): Stretch[] {
   });
 }
 
-export function operationWords(asked: Asked): string {
-  const request = requestWords(asked.request);
-  const took = seconds((asked.endedAt ?? asked.startedAt) - asked.startedAt);
+export function operationWords(operation: RequestedOp): string {
+  const request = requestWords(operation.request);
+  const took = seconds((operation.endedAt ?? operation.startedAt) - operation.startedAt);
   return {
     ok: t('{request} took {took}', { request, took }),
     failed: t('{request} failed after {took}', { request, took }),
     undetermined: t('{request} has an unknown outcome', { request }),
-    abandoned: t('{request} died with {client}', { request, client: asked.client }),
+    abandoned: t('{request} died with {client}', { request, client: operation.client }),
     open: t('{request} is still waiting', { request }),
     refused: t('{request} was refused', { request }),
-  }[endingOf(asked)];
+  }[operationStatus(operation)];
 }

@@ -3,10 +3,10 @@
 
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
-import type { Change } from '../../../lab/verbs/verb.ts';
+import type { WhatIfChange } from '../../../lab/verbs/verb.ts';
 import { actionsIn, changeProblem, forkOf } from '../../../lab/what-if/change.ts';
-import type { Playable } from '../../../lab/what-if/frames.ts';
-import type { Side } from '../../../lab/what-if/what-if.ts';
+import type { PlayableWhatIf } from '../../../lab/what-if/frames.ts';
+import type { WhatIfSide } from '../../../lab/what-if/what-if.ts';
 import { nodeName, seconds } from '../../../projections/state/format.ts';
 import { commitMoment } from '../../../projections/topics/transactions/commit-step-words.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -14,18 +14,18 @@ import { TIME_MAX, type Recording } from '../../../sim/recording.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { BigButton } from '../../components/big-button.tsx';
 import { Button } from '../../components/button.tsx';
-import { Window } from '../../components/window.tsx';
+import { Modal } from '../../components/modal.tsx';
 import { unbroken } from '../../drawing/words.ts';
 import { t } from '../../../language/translate.ts';
 import { closeLayer, isCurrent } from '../../navigation/navigate.ts';
 import { listenToSpace, listenToKeys } from '../../navigation/keys.ts';
 import { refuseLayer } from '../../actions/cluster-screen.ts';
-import { useAskedWhatIf } from '../../actions/open-what-if.ts';
+import { useWhatIfRequest } from '../../actions/open-what-if.ts';
 import { noteDone } from '../../actions/history-note.ts';
 import { useSession } from '../../state/cluster/live.ts';
 import { challengeBan } from '../../state/lesson/referee-store.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { voiceOfRun } from '../../state/lesson/scene-voice.ts';
+import { perspectiveOfRun } from '../../state/lesson/scene-perspective.ts';
 import { ChangeForm } from './change-form.tsx';
 import { HistoryBands } from './history-bands.tsx';
 import { HistoryPicture } from './history-picture.tsx';
@@ -36,7 +36,7 @@ import {
   castOf,
   changeInScene,
   isOwnRun,
-  nameOf,
+  historyNameOf,
   opposite,
   SIDES,
   worldAt,
@@ -46,13 +46,13 @@ import type { Layers } from '../../navigation/route.ts';
 
 const close = (): void => closeLayer('whatIf');
 
-const LONGER: Micros = 5_000_000;
+const EXTENSION: Micros = 5_000_000;
 /** How much time after the change the two timelines show initially. The user can zoom out to see the rest. */
 const ZOOMED: Micros = 15_000_000;
 
 type Subject = NonNullable<Layers['whatIf']>;
 
-const firstChange = (subject: Subject): Change =>
+const firstChange = (subject: Subject): WhatIfChange =>
   typeof subject === 'number'
     ? { type: 'remove', index: subject - 1 }
     : { type: 'rule-off', ...subject };
@@ -66,7 +66,7 @@ function longEnough(recording: Recording, subject: Subject): Recording {
 }
 
 function extended(recording: Recording): Recording {
-  const at = Math.min(TIME_MAX, (recording.end?.at ?? 0) + LONGER);
+  const at = Math.min(TIME_MAX, (recording.end?.at ?? 0) + EXTENSION);
   return { ...recording, end: { at, after: null } };
 }
 
@@ -99,19 +99,19 @@ export function WhatIfView({ subject }: { subject: Subject }) {
     ? t('There is nothing to change yet. Kill a store or write a key, and then ask again.')
     : read.reason;
   return (
-    <Window onClose={close} title={t('What if')} about={about} className="dialog-narrow">
+    <Modal onClose={close} title={t('What if')} about={about} className="dialog-narrow">
       {null}
-    </Window>
+    </Modal>
   );
 }
 
 function Comparison({ given, subject }: { given: Recording; subject: Subject }) {
   const [recording, setRecording] = useState(() => longEnough(given, subject));
-  const ownTitle = useAskedWhatIf(({ asked }) =>
+  const ownTitle = useWhatIfRequest(({ asked }) =>
     asked?.number === subject && isCurrent(asked.visit) ? asked.question : null,
   );
   const [change, setChange] = useState(firstChange(subject));
-  const [shown, setShown] = useState<Side | 'both'>('other');
+  const [shown, setShown] = useState<WhatIfSide | 'both'>('other');
   const [isZoomed, setZoomed] = useState(true);
   const [chosen, setChosen] = useState<NodeId | null>(null);
   const scene = useScene();
@@ -119,7 +119,7 @@ function Comparison({ given, subject }: { given: Recording; subject: Subject }) 
     result: compared,
     progress,
     failure,
-  } = useComparison(recording, change, voiceOfRun(scene));
+  } = useComparison(recording, change, perspectiveOfRun(scene));
   const result = useMemo(
     () => compared && { ...compared, ...changeInScene(scene, recording, compared.change) },
     [scene, recording, compared],
@@ -151,7 +151,7 @@ function Comparison({ given, subject }: { given: Recording; subject: Subject }) 
     go(null, false);
   };
   return (
-    <Window
+    <Modal
       onClose={close}
       title={unbroken(title)}
       className="dialog-page what-if"
@@ -182,7 +182,7 @@ function Comparison({ given, subject }: { given: Recording; subject: Subject }) 
         )}
         <div className="what-if-more">
           {result !== null && (
-            <Keep result={result} isStale={progress !== null} at={at} chosen={chosen} />
+            <KeepButtons result={result} isStale={progress !== null} at={at} chosen={chosen} />
           )}
           <Button onClick={runLonger}>{t('Run both 5 s longer')}</Button>
           {end > zoomedEnd && (
@@ -205,7 +205,7 @@ function Comparison({ given, subject }: { given: Recording; subject: Subject }) 
           />
         </>
       )}
-    </Window>
+    </Modal>
   );
 }
 
@@ -224,7 +224,7 @@ function Answer({ result, progress, failure }: ReturnType<typeof useComparison>)
   );
 }
 
-function Details({ result: { change, more, dropped, end } }: { result: Playable }) {
+function Details({ result: { change, more, dropped, end } }: { result: PlayableWhatIf }) {
   const list = (head: string, lines: readonly string[]): ReactNode =>
     lines.length > 0 && (
       <section className="what-if-note">
@@ -253,8 +253,8 @@ function Details({ result: { change, more, dropped, end } }: { result: Playable 
   );
 }
 
-interface KeepProps {
-  readonly result: Playable;
+interface KeepHistoryProps {
+  readonly result: PlayableWhatIf;
   readonly isStale: boolean;
   readonly at: Micros;
   readonly chosen: NodeId | null;
@@ -264,7 +264,7 @@ interface KeepProps {
  * The buttons that add the alternative history to the cluster, either as it is or with a kill or restart at the
  * playhead.
  */
-function Keep({ result, isStale, at, chosen }: KeepProps) {
+function KeepButtons({ result, isStale, at, chosen }: KeepHistoryProps) {
   const session = useSession();
   const [isBusy, setBusy] = useState(false);
   const [refusal, setRefusal] = useState<string | null>(null);
@@ -311,8 +311,8 @@ function Keep({ result, isStale, at, chosen }: KeepProps) {
   );
 }
 
-interface PicturesProps extends Omit<KeepProps, 'isStale'> {
-  readonly shown: Side | 'both';
+interface PicturesProps extends Omit<KeepHistoryProps, 'isStale'> {
+  readonly shown: WhatIfSide | 'both';
   readonly onChoose: (node: NodeId) => void;
 }
 
@@ -336,9 +336,9 @@ function Pictures({ result, shown, at, chosen, onChoose }: PicturesProps) {
           onChoose,
         };
         return (
-          <section key={side} aria-label={nameOf(scene, result, side)}>
+          <section key={side} aria-label={historyNameOf(scene, result, side)}>
             <h3>
-              {nameOf(scene, result, side)} <span>{seconds(at)}</span>
+              {historyNameOf(scene, result, side)} <span>{seconds(at)}</span>
             </h3>
             <HistoryPicture {...props} at={at} cast={cast} />
           </section>

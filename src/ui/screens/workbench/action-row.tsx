@@ -5,14 +5,19 @@ import { t } from '../../../language/translate.ts';
 import { offerOf } from '../../../projections/explanations/actions/offers.ts';
 import { trafficAction } from '../../actions/table/cluster-actions.ts';
 import { perform } from '../../actions/table/action.ts';
-import { runTry, type Try, TRIES, TRY_LABELS } from '../../actions/table/try-actions.ts';
+import {
+  runTry,
+  type QuickAction,
+  QUICK_ACTIONS,
+  QUICK_ACTION_LABELS,
+} from '../../actions/table/try-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { useLive, useModel, useSessionState } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 
 export const ActionRow = (): ReactNode => (
   <section className="bench-actions" aria-label={t('Try')}>
-    {TRIES.map((type) => (
+    {QUICK_ACTIONS.map((type) => (
       <OneAction key={type} type={type} />
     ))}
     <TrafficButton />
@@ -37,30 +42,30 @@ function TrafficButton(): ReactNode {
 }
 
 /** An unavailable action is not disabled. It explains why it cannot run when it is hovered or pressed. */
-function OneAction({ type }: { readonly type: Try }): ReactNode {
+function OneAction({ type }: { readonly type: QuickAction }): ReactNode {
   const { session } = useLive();
   // Computing an offer searches the cluster's keys, so do it only while the tooltip may be open.
-  const [isPointed, setPointed] = useState(false);
+  const [isHovered, setHovered] = useState(false);
   const hint = useModel(
     (world) => {
-      const offer = isPointed ? offerOf(world, { type }) : null;
+      const offer = isHovered ? offerOf(world, { type }) : null;
       return offer && (offer.ok ? offer.hint : offer.reason);
     },
-    [isPointed, type],
+    [isHovered, type],
   );
   return (
     <Button
-      hint={hint ?? TRY_LABELS[type]()}
-      onPointerEnter={() => setPointed(true)}
-      onPointerLeave={() => setPointed(false)}
-      onFocus={() => setPointed(true)}
-      onBlur={() => setPointed(false)}
+      hint={hint ?? QUICK_ACTION_LABELS[type]()}
+      onPointerEnter={() => setHovered(true)}
+      onPointerLeave={() => setHovered(false)}
+      onFocus={() => setHovered(true)}
+      onBlur={() => setHovered(false)}
       onClick={({ detail }) => {
         // Ignore the second click of a double click, except for writes, which may be repeated quickly.
         if (detail < 2 || type === 'write') void runTry(session, type);
       }}
     >
-      {TRY_LABELS[type]()}
+      {QUICK_ACTION_LABELS[type]()}
     </Button>
   );
 }

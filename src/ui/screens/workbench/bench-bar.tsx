@@ -15,14 +15,14 @@ import { openHelp, openList, setMode, useRoute } from '../../navigation/navigate
 import { openPalette } from '../../state/selection/palette-store.ts';
 import { useInScene, useScene } from '../../state/lesson/scene-store.ts';
 import { ClusterMenu } from '../../panels/clusters/cluster-menu.tsx';
-import { beginTalk } from '../../actions/lesson/talk.ts';
+import { startPresenting } from '../../actions/lesson/presentation.ts';
 import { withCommandKey } from '../../navigation/keys.ts';
 import { ActionMenu } from '../../panels/action-bar/action-menu.tsx';
 import { FaultMenu } from '../../panels/top-bar/fault-menu.tsx';
 import { PhoneMenu } from './phone-menu.tsx';
 import { ViewMenu, ViewTabs } from './view-tabs.tsx';
 
-export const BenchBar = () => (useScreenKind().phone ? <PhoneBar /> : <DeskBar />);
+export const BenchBar = () => (useScreenKind().phone ? <PhoneBar /> : <DesktopBar />);
 
 /** The logo button, which shows the same cluster without the tools. */
 function Home() {
@@ -51,7 +51,7 @@ function useOrigin(): readonly [name: string, back: string] {
     : [t('Chart'), t('Back to the chart')];
 }
 
-function DeskBar() {
+function DesktopBar() {
   const { narrow: isNarrow } = useScreenKind();
   const watched = useScene((state) => state.watched);
   const [origin, backWords] = useOrigin();
@@ -84,7 +84,9 @@ function DeskBar() {
           onClick={() => openPalette()}
         />
         <ActionMenu menu="share" align="end" opener={<Button {...wordOr('link', t('Share'))} />} />
-        {!isChallenge && <Button {...wordOr('stage', t('Present'))} onClick={() => beginTalk()} />}
+        {!isChallenge && (
+          <Button {...wordOr('stage', t('Present'))} onClick={() => startPresenting()} />
+        )}
         <Button {...wordOr('help', t('Help'))} onClick={() => openHelp()} />
         <LanguageButton />
         <ThemeButton />
@@ -94,7 +96,7 @@ function DeskBar() {
 }
 
 /** A phone has room for only one exit button. */
-function WayOut() {
+function ExitButton() {
   const isInScene = useInScene();
   const [, backWords] = useOrigin();
   const watched = useScene((state) => state.watched);
@@ -106,7 +108,7 @@ function PhoneBar() {
   return (
     <header className="top-bar bench-bar">
       <div className="top-left">
-        <WayOut />
+        <ExitButton />
         <ViewMenu />
         <HistoriesMenu short />
       </div>

@@ -4,7 +4,7 @@
 import { useEffect, type CSSProperties, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { paceByNarrator } from '../../actions/lesson/narrator-pace.ts';
-import { toolKind } from '../../actions/tool-work.ts';
+import { toolKind } from '../../actions/tool-commands.ts';
 import { OnPicture } from '../../panels/action-bar/on-picture.tsx';
 import { useGesture } from '../../panels/action-bar/use-picture-gestures.ts';
 import { ActionRow } from './action-row.tsx';

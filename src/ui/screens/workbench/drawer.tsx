@@ -10,15 +10,15 @@ import { usePalette } from '../../state/selection/palette-store.ts';
 import { useCoveringSelection, usePanels } from '../../state/selection/panels.ts';
 import { Loading } from '../../components/loading.tsx';
 
-const USUAL_HEIGHT = 280;
-const LEAST_HEIGHT = 120;
+const DEFAULT_HEIGHT = 280;
+const MIN_HEIGHT = 120;
 const KEY_STEP = 24;
 const BY_KEY: Readonly<Record<string, number>> = { ArrowUp: KEY_STEP, ArrowDown: -KEY_STEP };
 
 export function Drawer() {
   const { phone } = useScreenKind();
   const parts = usePanels(({ drawer }) => drawer);
-  const height = usePanels(({ drawerHeight }) => drawerHeight ?? USUAL_HEIGHT);
+  const height = usePanels(({ drawerHeight }) => drawerHeight ?? DEFAULT_HEIGHT);
   const isCovered = useCoveringSelection() !== null;
   const isTapping = useGesture((gesture) => gesture.isTapping);
   const isSheetOpen = usePanels((panels) => panels.isSheetOpen) || (isCovered && !isTapping);
@@ -27,7 +27,7 @@ export function Drawer() {
   // The style sheet reserves space for the picture, so the actual height may be less than the stored one.
   const box = () => ref.current?.getBoundingClientRect() ?? new DOMRect();
   const resize = (pixels: number): void =>
-    usePanels.setState({ drawerHeight: Math.max(LEAST_HEIGHT, Math.round(pixels / typeScale())) });
+    usePanels.setState({ drawerHeight: Math.max(MIN_HEIGHT, Math.round(pixels / typeScale())) });
   const drag = useDrag({ onMove: ({ clientY }) => resize(box().bottom - clientY) });
   // A phone has room only for whatever was opened last: the bottom sheet, the palette, or one drawer part.
   if (parts.length === 0 || (phone && (isSheetOpen || isTyping))) return null;
@@ -46,7 +46,7 @@ export function Drawer() {
         tabIndex={0}
         aria-label={t('Height of the drawer')}
         aria-valuenow={height}
-        aria-valuemin={LEAST_HEIGHT}
+        aria-valuemin={MIN_HEIGHT}
         aria-valuemax={Math.max(height, innerHeight)}
         onPointerDown={drag}
         onKeyDown={nudge}

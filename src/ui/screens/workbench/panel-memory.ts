@@ -5,9 +5,9 @@ import { languageNow } from '../../../language/translate.ts';
 import { tabOf } from '../../../projections/pictures/views/names.ts';
 import { routeNow } from '../../navigation/navigate.ts';
 import { tracedIn } from '../../navigation/route.ts';
-import { recall, remember } from '../../platform/memory.ts';
+import { readLocal, writeLocal } from '../../platform/web-storage.ts';
 import {
-  CALM,
+  DEFAULT_PANELS,
   DRAWER_PARTS,
   usePanels,
   type Panels,
@@ -19,29 +19,29 @@ import { useView } from '../../state/view/use-view.ts';
 import { isRecord } from '../../../base/plain.ts';
 
 /** The side panels that are saved. The others are temporary, and stay open when the view changes. */
-const LASTING_JOBS: readonly SideJob[] = ['now', 'events', 'legend'];
+const SAVED_JOBS: readonly SideJob[] = ['now', 'events', 'legend'];
 
-type Kept = Pick<Panels, 'side' | 'drawer' | 'drawerHeight'>;
+type SavedPanels = Pick<Panels, 'side' | 'drawer' | 'drawerHeight'>;
 
 function storedFor(view: string): Readonly<Record<string, unknown>> {
-  const stored = recall('localStorage', 'panels')?.[view];
+  const stored = readLocal('localStorage', 'panels')?.[view];
   return isRecord(stored) ? stored : {};
 }
 
-export function keptPanels(view: string): Kept {
+export function savedPanels(view: string): SavedPanels {
   const { side, drawer, drawerHeight } = storedFor(view);
   return {
-    side: LASTING_JOBS.find((job) => job === side) ?? 'now',
+    side: SAVED_JOBS.find((job) => job === side) ?? 'now',
     drawer: DRAWER_PARTS.filter((part) => Array.isArray(drawer) && drawer.includes(part)),
     drawerHeight: typeof drawerHeight === 'number' && drawerHeight > 0 ? drawerHeight : null,
   };
 }
 
-export function keepPanels(view: string, { side, drawer, drawerHeight }: Kept): void {
-  remember('localStorage', 'panels', {
-    ...recall('localStorage', 'panels'),
+export function savePanels(view: string, { side, drawer, drawerHeight }: SavedPanels): void {
+  writeLocal('localStorage', 'panels', {
+    ...readLocal('localStorage', 'panels'),
     [view]: {
-      side: LASTING_JOBS.includes(side) ? side : keptPanels(view).side,
+      side: SAVED_JOBS.includes(side) ? side : savedPanels(view).side,
       drawer,
       drawerHeight,
     },
@@ -60,28 +60,28 @@ export function usePanelMemory(): void {
     const open = usePanels.getState();
     const { side } = open;
     // The first Region split switches the view automatically, which must not close a panel that the user is reading.
-    const isUnasked = last !== null && !last.isChosen && !isChosen;
-    if (last?.view === view || (isUnasked && (side !== 'now' || open.drawer.length > 0)))
-      keepPanels(view, open);
+    const isAutomatic = last !== null && !last.isChosen && !isChosen;
+    if (last?.view === view || (isAutomatic && (side !== 'now' || open.drawer.length > 0)))
+      savePanels(view, open);
     else {
       // A panel that was explicitly requested, such as Why in a URL, takes precedence over the saved one.
-      const isAsked = last === null ? side !== 'now' : !LASTING_JOBS.includes(side);
-      const stays = isAsked || tracedIn(routeNow()) !== undefined;
-      usePanels.setState({ ...keptPanels(view), ...(stays && { side }) });
+      const isRequested = last === null ? side !== 'now' : !SAVED_JOBS.includes(side);
+      const stays = isRequested || tracedIn(routeNow()) !== undefined;
+      usePanels.setState({ ...savedPanels(view), ...(stays && { side }) });
       // Earlier releases saved a separate `pd` panel, which is now shown by selecting PD.
       if (!stays && storedFor(view)['side'] === 'pd') {
         select({ type: 'node', node: 'pd1' });
-        keepPanels(view, usePanels.getState());
+        savePanels(view, usePanels.getState());
       }
     }
-    return usePanels.subscribe((panels) => keepPanels(view, panels));
+    return usePanels.subscribe((panels) => savePanels(view, panels));
   }, [isInScene, view, isChosen]);
   // React runs this cleanup after the one above, so the defaults that it restores are not saved.
   useLayoutEffect(() => {
     const language = languageNow();
     return () => {
       // A language change remounts the workbench, which does not count as leaving it.
-      if (languageNow() === language) usePanels.setState(CALM);
+      if (languageNow() === language) usePanels.setState(DEFAULT_PANELS);
     };
   }, []);
 }

@@ -2,28 +2,28 @@
 // program to copy.
 
 import { useState } from 'react';
-import type { Following } from '../../../browser/protocol/session-types.ts';
+import type { PlaygroundConnection } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
 import type { CallLog } from '../../../projections/topics/programs/program-calls.ts';
 import { purposeOf } from '../../../projections/topics/programs/rpc-purposes.ts';
 import { Button } from '../../components/button.tsx';
 import { copyText } from '../../platform/clipboard.ts';
 import { useLive, useSessionState } from '../../state/cluster/live.ts';
-import { FIRST_PROGRAMS, type Language } from '../../views/calls/first-programs.ts';
+import { FIRST_PROGRAMS, type ProgrammingLanguage } from '../../views/calls/first-programs.ts';
 import {
   chooseCall,
   replaySlowly,
   slowestCall,
   useCallLog,
-  useChosen,
+  useCallSelection,
 } from '../../views/calls/program-store.ts';
 import { programWords, type ProgramWords } from '../../views/calls/program-words.ts';
-import { Terms } from '../../panels/glossary/terms.tsx';
+import { Terms } from '../../panels/glossary/term-popover.tsx';
 
 /** In a window shorter than this, the starter program is collapsed under its heading. */
 const SNIPPET_FROM = 1100;
 
-function connectionWords(playground: Following | null, calls: number): string {
+function connectionWords(playground: PlaygroundConnection | null, calls: number): string {
   if (playground === null) return t('A recorded program');
   if (playground.link === 'private') return t('A private copy, without your program');
   if (playground.programs > 0) return t('Your program is connected');
@@ -35,9 +35,9 @@ export function ProgramColumn() {
   const live = useLive();
   const { playground } = useSessionState();
   const log = useCallLog();
-  const { chosen } = useChosen();
+  const { chosen } = useCallSelection();
   // Untranslated: This is the name of a programming language.
-  const [language, setLanguage] = useState<Language>('Python');
+  const [language, setLanguage] = useState<ProgrammingLanguage>('Python');
   const pd = playground?.pd ?? '127.0.0.1:2379';
   const program = FIRST_PROGRAMS[language](pd);
   const name = t('A first program in {language}', { language });
@@ -78,7 +78,7 @@ export function ProgramColumn() {
           </summary>
           <div className="program-snippet">
             <div className="program-languages">
-              {(Object.keys(FIRST_PROGRAMS) as Language[]).map((each) => (
+              {(Object.keys(FIRST_PROGRAMS) as ProgrammingLanguage[]).map((each) => (
                 <button
                   key={each}
                   type="button"
@@ -107,7 +107,7 @@ const FEW_CALLS = 12;
 
 function AboutCall({ log, words: { call, stamp } }: { log: CallLog; words: ProgramWords }) {
   const live = useLive();
-  const request = useChosen(({ chosen }) => chosen?.request ?? null);
+  const request = useCallSelection(({ chosen }) => chosen?.request ?? null);
   const showSlowest = (): void => {
     const slowest = slowestCall(log, live.source.liveAt());
     if (slowest !== null) chooseCall(live, slowest);

@@ -5,7 +5,7 @@ import { Icon } from '../../components/icon.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { SceneColumn } from '../lesson-frame/learn-screen.tsx';
 import { SidePanel } from '../../panels/side-panel.tsx';
-import { StepButton } from '../../panels/story/next-step.tsx';
+import { StepButton } from '../../panels/story/next-step-buttons.tsx';
 import { familyOf } from '../../../projections/pictures/views/names.ts';
 import { VIEW_PARTS } from '../../views/view-components.tsx';
 import { NewestAction } from '../../panels/story/story-list.tsx';
@@ -17,7 +17,7 @@ import {
   usePanels,
 } from '../../state/selection/panels.ts';
 import { useInScene, useScene } from '../../state/lesson/scene-store.ts';
-import { later } from '../../components/later.ts';
+import { lazily } from '../../components/lazy-component.ts';
 import { useRoute } from '../../navigation/navigate.ts';
 import { tracedIn } from '../../navigation/route.ts';
 import { useView } from '../../state/view/use-view.ts';
@@ -25,7 +25,7 @@ import { Loading } from '../../components/loading.tsx';
 import { useIsRuleShown } from '../../state/selection/shown-rule.ts';
 import { RuleCover } from '../../panels/rules/rule-cover.tsx';
 
-const ProgramColumn = later(() => import('./program-column.tsx'), 'ProgramColumn');
+const ProgramColumn = lazily(() => import('./program-column.tsx'), 'ProgramColumn');
 
 const PROGRAM = (
   <Loading>
@@ -33,7 +33,7 @@ const PROGRAM = (
   </Loading>
 );
 
-const TracePanel = later(() => import('../../panels/why/trace-panel.tsx'), 'TracePanel');
+const TracePanel = lazily(() => import('../../panels/why/trace-panel.tsx'), 'TracePanel');
 
 const TRACE = (
   <Loading>

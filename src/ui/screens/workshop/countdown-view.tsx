@@ -10,7 +10,7 @@ import {
   countdownOf,
   digitsOf,
   extended,
-  keepCountdown,
+  saveCountdown,
   MINUTE_MS,
   started,
   toggled,
@@ -42,13 +42,13 @@ function useCountdown({ plan, slide, minutes }: Props): [Countdown, (change: Cha
     (change?: Change): void => {
       const now = countdownOf(plan, slide, minutes);
       const changed = change?.(now) ?? now;
-      keepCountdown(plan, slide, changed);
+      saveCountdown(plan, slide, changed);
       setCountdown(changed);
     },
     [plan, slide, minutes],
   );
   useLayoutEffect(() => {
-    keepCountdown(plan, slide, countdownOf(plan, slide, minutes));
+    saveCountdown(plan, slide, countdownOf(plan, slide, minutes));
     const stopListening = listenToKeys('countdown', (event) => {
       const change = KEYS[event.key.toLowerCase()];
       return change && !hasModifier(event) && !isInside(event, FIELDS)

@@ -8,7 +8,7 @@ import {
   digitsOf,
   extended,
   forgetCountdowns,
-  keepCountdown,
+  saveCountdown,
   MINUTE_MS,
   toggled,
   turnedAway,
@@ -33,10 +33,10 @@ test.each([
   replaceClock(clock);
   forgetCountdowns('plan');
   for (let minute = 0; minute < shownMinutes; minute++) {
-    keepCountdown('plan', 'practice-1', look());
+    saveCountdown('plan', 'practice-1', look());
     clock.advance(MINUTE_MS);
   }
-  keepCountdown('plan', 'practice-1', change(look()));
+  saveCountdown('plan', 'practice-1', change(look()));
   clock.advance(awayMinutes * MINUTE_MS);
   expect(digitsOf(look())).toBe(digits);
   expect(digitsOf(look(20))).toBe('20:00');

@@ -2,7 +2,7 @@
 
 import { isRecord } from '../../../base/plain.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
-import { recall, remember } from '../../platform/memory.ts';
+import { readLocal, writeLocal } from '../../platform/web-storage.ts';
 
 export interface Countdown {
   /** The minutes that the plan allows. If an edit changes them, the countdown restarts. */
@@ -72,10 +72,10 @@ type BySlide = Readonly<Record<string, unknown>>;
 const unstored = new Map<string, BySlide>();
 
 const countdownsOf = (plan: string): BySlide =>
-  unstored.get(plan) ?? recall('sessionStorage', `countdowns.${plan}`) ?? {};
+  unstored.get(plan) ?? readLocal('sessionStorage', `countdowns.${plan}`) ?? {};
 
 function store(plan: string, countdowns: BySlide): void {
-  if (remember('sessionStorage', `countdowns.${plan}`, countdowns)) unstored.delete(plan);
+  if (writeLocal('sessionStorage', `countdowns.${plan}`, countdowns)) unstored.delete(plan);
   else unstored.set(plan, countdowns);
 }
 
@@ -93,7 +93,7 @@ export function countdownOf(plan: string, slide: string, minutes: number): Count
   });
 }
 
-export const keepCountdown = (plan: string, slide: string, countdown: Countdown): void =>
+export const saveCountdown = (plan: string, slide: string, countdown: Countdown): void =>
   store(plan, { ...countdownsOf(plan), [slide]: countdown });
 
 export const forgetCountdowns = (plan: string): void => store(plan, {});

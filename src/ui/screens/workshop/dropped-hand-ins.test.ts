@@ -1,7 +1,7 @@
 // A hand-in that is dropped on a slide outside the review.
 
 import { expect, test, vi } from 'vitest';
-import { emptySheet } from '../../../grading/sheet.ts';
+import { emptySheet } from '../../../grading/score-sheet.ts';
 import { writeWork } from '../../../grading/work.ts';
 import { assignmentWith } from '../../../testing/fixtures/class.ts';
 import { useGradebook } from '../gradebook/gradebook-store.ts';

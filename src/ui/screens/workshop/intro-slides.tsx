@@ -1,21 +1,21 @@
 // The slides before a workshop plan's first lesson, which introduce the terms that the lessons assume.
 
 import type { ReactNode } from 'react';
-import { rich, type Part } from '../../../language/translate.ts';
+import { rich, type TextPart } from '../../../language/translate.ts';
 import { Emphasized } from '../../components/emphasized.tsx';
-import { Fitted, SlideFrame } from '../present/slide-frame.tsx';
+import { ShrinkToFit, SlideFrame } from '../present/slide-frame.tsx';
 import { RegionsSketch, StoresSketch } from './intro-sketches.tsx';
 
 interface Props {
   readonly title: string;
   readonly picture: ReactNode;
-  readonly paragraphs: readonly (readonly Part[])[];
+  readonly paragraphs: readonly (readonly TextPart[])[];
 }
 
 const Illustrated = ({ title, picture, paragraphs }: Props): ReactNode => (
   <SlideFrame title={title}>
     <div className="slide-split slide-intro">
-      <Fitted>
+      <ShrinkToFit>
         <div>
           {paragraphs.map((parts, i) => (
             <p key={i}>
@@ -23,7 +23,7 @@ const Illustrated = ({ title, picture, paragraphs }: Props): ReactNode => (
             </p>
           ))}
         </div>
-      </Fitted>
+      </ShrinkToFit>
       {picture}
     </div>
   </SlideFrame>

@@ -4,14 +4,14 @@
 import { useLayoutEffect, type ReactNode } from 'react';
 import { assignmentTitle, type Assignment } from '../../../grading/assignment.ts';
 import { t } from '../../../language/translate.ts';
-import { toTeachers } from '../../actions/lesson/item-list.ts';
-import { showSlide } from '../../actions/lesson/talk-slides.ts';
-import { beginTalk, resumeWithF5 } from '../../actions/lesson/talk.ts';
+import { toTeachers } from '../../actions/lesson/exit-links.ts';
+import { showSlide } from '../../actions/lesson/presentation-slides.ts';
+import { startPresenting, resumeWithF5 } from '../../actions/lesson/presentation.ts';
 import { Button } from '../../components/button.tsx';
 import { navigate } from '../../navigation/navigate.ts';
 import { offersTeaching } from '../../navigation/page-meta.ts';
 import { teachersPageName } from '../../navigation/page-names.ts';
-import { DeskPage } from '../bars/desk-page.tsx';
+import { SplitPage } from '../bars/split-page.tsx';
 import { LearnBar } from '../bars/learn-bar.tsx';
 import { indexOfSlide, outlineOf, slideName, type Slide } from './slides.ts';
 import { tasksHeading } from './task-slide.tsx';
@@ -21,7 +21,7 @@ interface Props {
   readonly slide: Slide;
 }
 
-export function Whereabouts({ slides, slide }: Props): ReactNode {
+export function SlideProgress({ slides, slide }: Props): ReactNode {
   const outline = outlineOf(slides);
   const index = indexOfSlide(outline, slide.id);
   return (
@@ -54,10 +54,10 @@ export function Outline({ slides, slide, assignment, isReview }: OutlineProps): 
   const back = isReview ? toGradebook : offersTeaching() ? toTeachers() : null;
   const presentFrom = (chosen: Slide): void => {
     if (chosen !== current) showSlide(chosen.id);
-    beginTalk();
+    startPresenting();
   };
   return (
-    <DeskPage
+    <SplitPage
       bar={<LearnBar back={back} title={t('Talk')} />}
       label={t('Talk')}
       words={
@@ -65,7 +65,7 @@ export function Outline({ slides, slide, assignment, isReview }: OutlineProps): 
           <h1 className="workshop-name">{assignmentTitle(assignment)}</h1>
           <p className="desk-note">{t('Current slide: {slide}', { slide: slideName(slide) })}</p>
           <div>
-            <Button look="primary" icon="stage" aria-keyshortcuts="F5" onClick={beginTalk}>
+            <Button look="primary" icon="stage" aria-keyshortcuts="F5" onClick={startPresenting}>
               {t('Resume the talk')}
             </Button>
           </div>
@@ -94,6 +94,6 @@ export function Outline({ slides, slide, assignment, isReview }: OutlineProps): 
           ))}
         </ol>
       </div>
-    </DeskPage>
+    </SplitPage>
   );
 }

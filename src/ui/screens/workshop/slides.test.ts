@@ -3,13 +3,13 @@
 import { expect, test } from 'vitest';
 import { assignmentFragment } from '../../../grading/assignment-link.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
-import { summaryOf } from '../../../lessons/plan-summary.ts';
+import { summarizeMeeting } from '../../../lessons/plan-summary.ts';
 import { meetingNamed, MEETINGS } from '../../../lessons/plans.ts';
 import { assignmentOf, plannedRevisions, scheduleOf } from '../../../lessons/schedule.ts';
-import type { Step } from '../../../scenes/scene-format.ts';
+import type { SceneStep } from '../../../scenes/scene-format.ts';
 import { print } from '../../navigation/address.ts';
 import { routeNow } from '../../navigation/navigate.ts';
-import { invitationTo, joinPlan } from './invitation.ts';
+import { joinLinkOf, joinPlan } from './join-link.ts';
 import { firstSlideOf, indexOfSlide, numbersOf, slidesOf } from './slides.ts';
 
 const SITE = 'http://192.168.1.20/';
@@ -24,7 +24,7 @@ test.each(MEETINGS)('the slides of $id number the tasks that their address opens
     expect(ids).toEqual(expect.arrayContaining(schedule.map(firstSlideOf)));
     const numbered = slides.flatMap((slide) => ('block' in slide ? slide.block.tasks : []));
     expect(numbered).toEqual(assignment.tasks.map((task, i) => ({ number: i + 1, task })));
-    joinPlan(new URL(invitationTo(assignment, SITE).link).searchParams.get('join')!);
+    joinPlan(new URL(joinLinkOf(assignment, SITE).link).searchParams.get('join')!);
     expect(print(routeNow())).toBe(assignmentFragment(assignment));
   }
 });
@@ -35,7 +35,7 @@ test.each(MEETINGS)('each revision of $id begins with TiKV, and ends with a summ
     const slides = slidesOf(schedule, []);
     expect(slides.slice(0, 2).map(({ id }) => id)).toEqual(['welcome', 'intro']);
     expect(slides.at(-1)).toMatchObject({ id: 'end', kind: 'summary' });
-    const summary = summaryOf(schedule);
+    const summary = summarizeMeeting(schedule);
     expect(summary).not.toEqual([]);
     for (const { points } of summary) {
       expect(points).not.toEqual([]);
@@ -48,10 +48,10 @@ test.each(MEETINGS)('each revision of $id begins with TiKV, and ends with a summ
 test('a summary has the stops and the closings of its meeting, but gives away no homework', () => {
   const week = meetingNamed('six-weeks-6')!;
   const pointsIn = (revision: number): string[] =>
-    summaryOf(scheduleOf(week, plannedRevisions(week.id)[revision - 1])).flatMap(
+    summarizeMeeting(scheduleOf(week, plannedRevisions(week.id)[revision - 1])).flatMap(
       ({ points }) => points,
     );
-  const scriptOf = (id: string): readonly Step[] => LIBRARY.revisions(id).at(-1)!.script;
+  const scriptOf = (id: string): readonly SceneStep[] => LIBRARY.revisions(id).at(-1)!.script;
   // This stop is homework in revision 2, and presented in revision 3.
   const principle = scriptOf('txn-same-key').find(({ ask }) => ask !== null)?.ask?.rule;
   expect(pointsIn(2)).not.toContain(principle);
@@ -73,18 +73,18 @@ test('a heading skips the numbers that belong to other blocks', () => {
 test('an edited assignment has a short address only as a hosted class file', () => {
   const edited = { ...RAFT, tasks: RAFT.tasks.slice(1) };
   const fragment = assignmentFragment(edited);
-  expect(invitationTo(edited, SITE)).toEqual({
+  expect(joinLinkOf(edited, SITE)).toEqual({
     link: SITE + fragment,
     isTypeable: false,
     isScannable: true,
   });
-  expect(invitationTo(edited, SITE, fragment)).toMatchObject({ link: SITE, isTypeable: true });
+  expect(joinLinkOf(edited, SITE, fragment)).toMatchObject({ link: SITE, isTypeable: true });
   const about = Array.from({ length: 300 }, (_, i) => i ** 3).join();
-  expect(invitationTo({ ...edited, about }, SITE).isScannable).toBe(false);
+  expect(joinLinkOf({ ...edited, about }, SITE).isScannable).toBe(false);
 });
 
 test('a plan keeps its short address under another title, but not with a text for students', () => {
   for (const title of ['Friday', '90 分钟学 Raft'])
-    expect(invitationTo({ ...RAFT, title }, SITE).link).toBe(`${SITE}?join=raft-90.2`);
-  expect(invitationTo({ ...RAFT, about: 'Work in pairs.' }, SITE).isTypeable).toBe(false);
+    expect(joinLinkOf({ ...RAFT, title }, SITE).link).toBe(`${SITE}?join=raft-90.2`);
+  expect(joinLinkOf({ ...RAFT, about: 'Work in pairs.' }, SITE).isTypeable).toBe(false);
 });

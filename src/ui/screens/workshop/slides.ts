@@ -98,8 +98,8 @@ export const slidesOfReview = (reviews: readonly ReviewSlide[]): Slide[] => [
 /** An unknown id maps to the first slide, or to the first review slide if new hand-ins removed a review slide. */
 export function indexOfSlide(slides: readonly Slide[], id = ''): number {
   const ids = slides.map((slide) => slide.id);
-  const wanted = !ids.includes(id) && id.startsWith(REVIEW) ? REVIEW : id;
-  return Math.max(0, ids.indexOf(wanted));
+  const target = !ids.includes(id) && id.startsWith(REVIEW) ? REVIEW : id;
+  return Math.max(0, ids.indexOf(target));
 }
 
 /** The outline counts the review once, so that its numbers stay the same when hand-ins arrive. */

@@ -2,16 +2,16 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { isBrief, summaryOf } from '../../../lessons/plan-summary.ts';
+import { isBrief, summarizeMeeting } from '../../../lessons/plan-summary.ts';
 import type { Slot } from '../../../lessons/schedule.ts';
 import { Sketch } from '../course/sketches.tsx';
-import { Fitted, SlideFrame } from '../present/slide-frame.tsx';
+import { ShrinkToFit, SlideFrame } from '../present/slide-frame.tsx';
 
 export function SummarySlide({ schedule }: { readonly schedule: readonly Slot[] }): ReactNode {
-  const chapters = summaryOf(schedule);
+  const chapters = summarizeMeeting(schedule);
   return (
     <SlideFrame title={t('What we saw today')}>
-      <Fitted>
+      <ShrinkToFit>
         <div
           className="slide-summary"
           data-chapters={chapters.length}
@@ -31,7 +31,7 @@ export function SummarySlide({ schedule }: { readonly schedule: readonly Slot[] 
             </section>
           ))}
         </div>
-      </Fitted>
+      </ShrinkToFit>
     </SlideFrame>
   );
 }

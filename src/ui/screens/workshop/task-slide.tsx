@@ -1,11 +1,11 @@
 // The slide for a block of practice or homework. Its task numbers match the students' task list.
 
 import type { CSSProperties, ReactNode } from 'react';
-import { taskTitle } from '../../../grading/own-rule.ts';
+import { taskTitle } from '../../../grading/custom-rule.ts';
 import { t } from '../../../language/translate.ts';
 import { minutesFor } from '../../../lessons/schedule.ts';
 import { taskNote, totalWords } from '../gradebook/task-words.ts';
-import { Fitted, SlideFrame } from '../present/slide-frame.tsx';
+import { ShrinkToFit, SlideFrame } from '../present/slide-frame.tsx';
 import { numbersOf, type Slide } from './slides.ts';
 
 type SlideWithTasks = Extract<Slide, { readonly block: unknown }>;
@@ -41,7 +41,7 @@ export function TaskSlide({ slide, children }: Props): ReactNode {
   return (
     <SlideFrame title={tasksHeading(slide)}>
       <div className="slide-split" data-stacked={tasks.length > ROWS_MAX || undefined}>
-        <Fitted>
+        <ShrinkToFit>
           <ol
             className="slide-list"
             data-crowded={isCrowded || undefined}
@@ -59,7 +59,7 @@ export function TaskSlide({ slide, children }: Props): ReactNode {
               </li>
             ))}
           </ol>
-        </Fitted>
+        </ShrinkToFit>
         {children}
       </div>
       {slide.kind === 'homework' && (

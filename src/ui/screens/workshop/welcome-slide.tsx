@@ -4,7 +4,7 @@ import { useMemo, type ReactNode } from 'react';
 import { assignmentTitle, type Assignment } from '../../../grading/assignment.ts';
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
-import { later } from '../../components/later.ts';
+import { lazily } from '../../components/lazy-component.ts';
 import { Loading } from '../../components/loading.tsx';
 import { openingAddress } from '../../navigation/page-meta.ts';
 import { copy } from '../../platform/copy.ts';
@@ -14,15 +14,15 @@ import {
   linkBase,
   usePublicAddress,
 } from '../../platform/public-address.ts';
-import { invitationTo, type Invitation } from './invitation.ts';
+import { joinLinkOf, type JoinLink } from './join-link.ts';
 import { NumberedSteps, SlideFrame } from '../present/slide-frame.tsx';
 
-const QrCode = later(() => import('./qr-code.tsx'), 'QrCode');
+const QrCode = lazily(() => import('./qr-code.tsx'), 'QrCode');
 
-function howToOpen(invitation: Invitation | null): string {
-  if (invitation === null) return t('Open the class file from your teacher in a browser.');
-  if (invitation.isTypeable) return t('Scan the code, or open the address below.');
-  return invitation.isScannable
+function howToOpen(joinLink: JoinLink | null): string {
+  if (joinLink === null) return t('Open the class file from your teacher in a browser.');
+  if (joinLink.isTypeable) return t('Scan the code, or open the address below.');
+  return joinLink.isScannable
     ? t('Scan the code, or open the link or class file from your teacher.')
     : t('Open the link or class file from your teacher.');
 }
@@ -32,12 +32,12 @@ export function WelcomeSlide({ assignment }: { readonly assignment: Assignment }
   const base = isPageLocal() && !enteredAddress().ok ? null : linkBase();
   // A manually entered URL may point to a standard Loom, which would not open this class file's assignment automatically.
   const opening = isPageLocal() ? undefined : openingAddress();
-  const invitation = useMemo(
-    () => (base === null ? null : invitationTo(assignment, base, opening)),
+  const joinLink = useMemo(
+    () => (base === null ? null : joinLinkOf(assignment, base, opening)),
     [assignment, base, opening],
   );
   const steps = [
-    howToOpen(invitation),
+    howToOpen(joinLink),
     t('Enter your name.'),
     t('Wait until a slide says which tasks to do.'),
   ];
@@ -45,20 +45,20 @@ export function WelcomeSlide({ assignment }: { readonly assignment: Assignment }
     <SlideFrame title={assignmentTitle(assignment)}>
       <div className="slide-split">
         <NumberedSteps steps={steps} />
-        {invitation?.isScannable && (
+        {joinLink?.isScannable && (
           <div className="slide-code">
             <Loading>
-              <QrCode text={invitation.link} />
+              <QrCode text={joinLink.link} />
             </Loading>
           </div>
         )}
       </div>
-      {invitation && <Address {...invitation} />}
+      {joinLink && <Address {...joinLink} />}
     </SlideFrame>
   );
 }
 
-function Address({ link, isTypeable }: Invitation): ReactNode {
+function Address({ link, isTypeable }: JoinLink): ReactNode {
   if (isTypeable) return <p className="slide-address">{link}</p>;
   const title = t('Copy the link');
   return (

@@ -4,7 +4,7 @@ import { assignmentFragment } from '../../../grading/assignment-link.ts';
 import { plannedRevisions } from '../../../lessons/schedule.ts';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
-import { parameter } from '../../../testing/dom/teachers-desk.ts';
+import { parameter } from '../../../testing/dom/teacher-fixtures.ts';
 
 const openSlide = (slide: string): Promise<DomPage> =>
   openPage(`?slides=raft-90&slide=${slide}&present&storage=memory`);

@@ -11,8 +11,8 @@ import { assignmentOf, scheduleOf } from '../../../lessons/schedule.ts';
 import { refuseAddress } from '../../actions/cluster-screen.ts';
 import { playScene } from '../../actions/lesson/scene-player.ts';
 import { hasThread } from '../../actions/lesson/scene-threads.ts';
-import { showSlide } from '../../actions/lesson/talk-slides.ts';
-import { endTalk } from '../../actions/lesson/talk.ts';
+import { showSlide } from '../../actions/lesson/presentation-slides.ts';
+import { stopPresenting } from '../../actions/lesson/presentation.ts';
 import { Loading } from '../../components/loading.tsx';
 import { isCurrent, useNavigation } from '../../navigation/navigate.ts';
 import type { RouteTo } from '../../navigation/route.ts';
@@ -20,10 +20,10 @@ import { useUpdates } from '../../platform/updates.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { reportFailure, useViewer } from '../../state/selection/viewer-store.ts';
 import { carriedAssignment, useAssignments } from '../gradebook/assignments-store.ts';
-import { TalkControls } from '../present/talk-controls.tsx';
+import { PresentationControls } from '../present/presentation-controls.tsx';
 import { useReviewSlides } from '../review/use-review-slides.ts';
 import { listenForHandIns } from './dropped-hand-ins.ts';
-import { Outline, Whereabouts } from './outline.tsx';
+import { Outline, SlideProgress } from './outline.tsx';
 import { SlideView } from './slide-view.tsx';
 import { indexOfSlide, slidesOf, slidesOfReview, type Slide } from './slides.ts';
 import { isLoading, turnSlide } from './turn-slide.ts';
@@ -55,7 +55,7 @@ export function Workshop(props: Props): ReactNode {
       ? t('This browser does not have that assignment. Open its file in the Gradebook first.')
       : t('There is no such plan. Use one of: {plans}.', { plans: PLAN_IDS });
     refuseAddress(t('this address'), reason);
-    endTalk();
+    stopPresenting();
   }, [isKnown, onlyReview]);
   return (
     isKnown && (
@@ -105,8 +105,8 @@ function Slides({ route, lesson, help, assignment, meeting }: SlidesProps): Reac
         </main>
       )}
       <footer>
-        {meeting && <Whereabouts slides={slides} slide={slide} />}
-        <TalkControls turn={(way) => turnSlide(slides, way)} />
+        {meeting && <SlideProgress slides={slides} slide={slide} />}
+        <PresentationControls turn={(way) => turnSlide(slides, way)} />
       </footer>
     </div>
   );

@@ -8,7 +8,7 @@
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { reportFailure, useViewer } from '../selection/viewer-store.ts';
-import { isBlur, napOf } from './nap.ts';
+import { isTooFast, idleDelayMs } from './idle-delay.ts';
 import type { WorldSource } from './world-source.ts';
 import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
 
@@ -27,18 +27,18 @@ const TOP_SPEED_EVERY_MS = 200;
 const REST_AFTER_MS = 1000;
 
 /** A shorter lull, such as a disk write between two messages, does not start idle mode. */
-const COAST_AFTER_MS = 500;
+const IDLE_AFTER_MS = 500;
 
 /** A command waits for the engine's current batch, so a longer batch would delay its result. */
-const STRIDE_MS = 160;
+const BATCH_MS = 160;
 
 const listeners = new Set<FrameListener>();
 /** For each running loop, the function that requests its next frame. */
 const wakers = new Set<() => void>();
-let stirred = false;
+let needsRedraw = false;
 let movedAt = 0;
-let coasts = false;
-let strides = false;
+let idling = false;
+let batching = false;
 /** Each function reports whether its cluster or replay is playing. */
 const players = new Set<() => boolean>();
 
@@ -51,8 +51,8 @@ export function addPlayer(isPlaying: () => boolean): Cancel {
 export const isAnythingPlaying = (): boolean => [...players].some((isPlaying) => isPlaying());
 
 /** Redraws even though the world is unchanged, because a component, the window or a font has changed. */
-export function stir(): void {
-  stirred = true;
+export function wakeFrameLoop(): void {
+  needsRedraw = true;
   for (const wake of wakers) wake();
 }
 
@@ -62,14 +62,14 @@ export function keepSmooth(): void {
   for (const wake of wakers) wake();
 }
 
-export const isStriding = (): boolean => strides;
+export const isBatching = (): boolean => batching;
 
-export const isCoasting = (): boolean => coasts;
+export const isIdling = (): boolean => idling;
 
 /** Calls `listener` once per animation frame, until the returned function is called. */
 export function onFrame(listener: FrameListener): () => void {
   listeners.add(listener);
-  stir();
+  wakeFrameLoop();
   return () => listeners.delete(listener);
 }
 
@@ -81,7 +81,7 @@ function stageKeepsUp(session: Session): boolean {
 /** The delay between redraws, or 0 if every frame is drawn. */
 function pauseOf(session: Session, world: WorldSource): number {
   if (session.rushes()) return RUSH_EVERY_MS;
-  if (!stageKeepsUp(session) && isBlur(session, world)) return TOP_SPEED_EVERY_MS;
+  if (!stageKeepsUp(session) && isTooFast(session, world)) return TOP_SPEED_EVERY_MS;
   return session.runsByItself() && session.state().speed === 'max' ? TOP_SPEED_EVERY_MS : 0;
 }
 
@@ -93,51 +93,54 @@ function finishAnimations(): void {
 
 /** Runs the loop until the returned function is called. Errors are reported on the page, and the cluster keeps running. */
 export function startFrames(session: Session, world: WorldSource): () => void {
-  let told = 0;
+  let notifiedAt = 0;
   let framedAt = 0;
   let drawn = '';
   let changedAt = 0;
-  let askedAt = 0;
+  let advancedAt = 0;
   let isRequested = false;
-  let cancelNap: Cancel | undefined;
-  let cancelStride: Cancel | undefined;
+  let cancelDelay: Cancel | undefined;
+  let cancelBatch: Cancel | undefined;
   const isPlaying = (): boolean => session.runsByItself() || world.looking?.replaying === true;
   const wake = (): void => {
     if (isRequested || signal.aborted) return;
-    cancelNap?.();
+    cancelDelay?.();
     const wallMs = wallClock.now();
     // A hidden tab gets no frames, but its timers would keep firing.
-    const nap = document.hidden || wallMs - movedAt < COAST_AFTER_MS ? 0 : napOf(session, world);
-    coasts = nap > 0;
-    isRequested = !coasts;
-    if (coasts)
-      cancelNap = wallClock.after(askedAt + nap - wallMs, () => frame(wallClock.now(), nap));
+    const delay =
+      document.hidden || wallMs - movedAt < IDLE_AFTER_MS ? 0 : idleDelayMs(session, world);
+    idling = delay > 0;
+    isRequested = !idling;
+    if (idling)
+      cancelDelay = wallClock.after(advancedAt + delay - wallMs, () =>
+        frame(wallClock.now(), delay),
+      );
     else wallClock.nextFrame(frame);
   };
-  const frame = (wallMs: number, nap = 0): void => {
+  const frame = (wallMs: number, delay = 0): void => {
     // This comes first, so that a change during this frame requests another one.
     isRequested = false;
     if (signal.aborted) return;
-    const wasAnswered = framedAt > askedAt;
-    cancelStride?.();
-    strides = mayStride();
-    if (strides) cancelStride = wallClock.after(askedAt + STRIDE_MS - wallClock.now(), stride);
-    else ask(wallMs, nap);
-    if (nap > 0 && wasAnswered) wake();
+    const wasAnswered = framedAt > advancedAt;
+    cancelBatch?.();
+    batching = mayBatch();
+    if (batching) cancelBatch = wallClock.after(advancedAt + BATCH_MS - wallClock.now(), runBatch);
+    else advance(wallMs, delay);
+    if (delay > 0 && wasAnswered) wake();
     else draw(wallMs);
   };
-  const mayStride = (): boolean =>
-    !document.hidden && !session.rushes() && stageKeepsUp(session) && isBlur(session, world);
-  const stride = (): void => {
-    if (!mayStride()) return wake();
-    cancelStride = wallClock.after(STRIDE_MS, stride);
+  const mayBatch = (): boolean =>
+    !document.hidden && !session.rushes() && stageKeepsUp(session) && isTooFast(session, world);
+  const runBatch = (): void => {
+    if (!mayBatch()) return wake();
+    cancelBatch = wallClock.after(BATCH_MS, runBatch);
     // If the engine was busy for one batch, it catches up in the next.
-    ask(wallClock.now(), 2 * STRIDE_MS);
+    advance(wallClock.now(), 2 * BATCH_MS);
   };
-  const ask = (wallMs: number, nap: number): void => {
-    askedAt = wallMs;
+  const advance = (wallMs: number, delay: number): void => {
+    advancedAt = wallMs;
     try {
-      session.frame(wallMs, nap);
+      session.frame(wallMs, delay);
     } catch (error) {
       reportFailure(error);
     }
@@ -155,10 +158,10 @@ export function startFrames(session: Session, world: WorldSource): () => void {
         world.announce();
         // Wait until React has rendered.
         queueMicrotask(finishAnimations);
-      } else if (coasts || strides || !session.runsByItself()) world.announce();
+      } else if (idling || batching || !session.runsByItself()) world.announce();
       else {
-        if (wallMs - told >= PANELS_EVERY_MS) {
-          told = wallMs;
+        if (wallMs - notifiedAt >= PANELS_EVERY_MS) {
+          notifiedAt = wallMs;
           world.announceStage();
           world.beginRound();
         } else if (world.looking !== null || stageKeepsUp(session)) world.announceStage();
@@ -167,8 +170,8 @@ export function startFrames(session: Session, world: WorldSource): () => void {
       framedAt = wallMs;
       const now = world.shownAt();
       const picture = `${world.version} ${world.liveVersion} ${now} ${world.liveAt()}`;
-      if (stirred || picture !== drawn) changedAt = wallMs;
-      stirred = false;
+      if (needsRedraw || picture !== drawn) changedAt = wallMs;
+      needsRedraw = false;
       drawn = picture;
       if (wallMs - changedAt <= REST_AFTER_MS)
         for (const listener of listeners) listener(now, wallMs);
@@ -176,20 +179,20 @@ export function startFrames(session: Session, world: WorldSource): () => void {
       reportFailure(error);
     }
     const goesOn = isPlaying() || wallMs - changedAt <= REST_AFTER_MS;
-    if (strides ? world.looking?.replaying : goesOn) wake();
+    if (batching ? world.looking?.replaying : goesOn) wake();
   };
-  const seen = () => {
+  const onVisibility = () => {
     session.setVisible(document.visibilityState === 'visible');
-    stir();
+    wakeFrameLoop();
   };
-  const left = () => session.setVisible(false);
+  const onPageHide = () => session.setVisible(false);
   const stop = new AbortController();
   const { signal } = stop;
-  document.addEventListener('visibilitychange', seen, { signal });
-  addEventListener('pagehide', left, { signal });
-  addEventListener('pageshow', seen, { signal });
-  addEventListener('resize', stir, { signal });
-  document.fonts.addEventListener('loadingdone', stir, { signal });
+  document.addEventListener('visibilitychange', onVisibility, { signal });
+  addEventListener('pagehide', onPageHide, { signal });
+  addEventListener('pageshow', onVisibility, { signal });
+  addEventListener('resize', wakeFrameLoop, { signal });
+  document.fonts.addEventListener('loadingdone', wakeFrameLoop, { signal });
   // A frame reads only the session's state, its records and `lookBack`, and each of them reports every change.
   const stops = [
     addPlayer(isPlaying),
@@ -203,7 +206,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   wake();
   return () => {
     stop.abort();
-    cancelStride?.();
+    cancelBatch?.();
     wakers.delete(wake);
     for (const each of stops) each();
   };

@@ -14,12 +14,12 @@ import {
 import { equalPlain } from '../../../base/plain.ts';
 import { must } from '../../../base/assert.ts';
 import type { Session, SessionState } from '../../../browser/protocol/session-types.ts';
-import type { Line } from '../../../projections/topics/wording/line.ts';
+import type { ListLine } from '../../../projections/topics/wording/line.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
-import { onFrame, stir, type FrameListener } from './frame-loop.ts';
-import { newestLines, type Looking, type Story } from './look-back.ts';
-import { regionShown } from './readings.ts';
+import { onFrame, wakeFrameLoop, type FrameListener } from './frame-loop.ts';
+import { newestLines, type PastView, type StoryExtent } from './look-back.ts';
+import { regionShown } from './world-queries.ts';
 import { useDetached, type Detached } from '../selection/detached.ts';
 import { useViewer } from '../selection/viewer-store.ts';
 import type { WorldSource } from './world-source.ts';
@@ -30,7 +30,7 @@ export interface Live {
 }
 
 /** Derives a view's model from the world at the instant shown. `region` is the Region that all views focus on. */
-export type Make<T> = (world: World, now: Micros, region: RegionId) => T;
+export type ModelSelector<T> = (world: World, now: Micros, region: RegionId) => T;
 
 export const LiveContext = createContext<Live | null>(null);
 
@@ -57,57 +57,61 @@ export function useSessionState(): SessionState {
  * A value derived from the world at the instant shown. `deps` lists the other inputs of `make`; without it, `make` must
  * be a stable function.
  */
-export const useModel = <T>(make: Make<T>, of: readonly unknown[] = [make]): T =>
-  useMade(useLive().source.subscribe, make, of);
+export const useModel = <T>(make: ModelSelector<T>, deps: readonly unknown[] = [make]): T =>
+  useCachedModel(useLive().source.subscribe, make, deps);
 
 /** Like `useModel`, but updates in the same frame as the moving messages. */
-export const useStageModel = <T>(make: Make<T>, of: readonly unknown[] = [make]): T =>
-  useMade(useLive().source.subscribeStage, make, of);
+export const useStageModel = <T>(make: ModelSelector<T>, deps: readonly unknown[] = [make]): T =>
+  useCachedModel(useLive().source.subscribeStage, make, deps);
 
 /** Switches between `useStageModel` and `useModel`, for a picture that can get too large to update every frame. */
-export function usePacedModel<T>(isCalm: boolean, make: Make<T>, of: readonly unknown[]): T {
+export function usePacedModel<T>(
+  isThrottled: boolean,
+  make: ModelSelector<T>,
+  deps: readonly unknown[],
+): T {
   const { source } = useLive();
-  return useMade(isCalm ? source.subscribe : source.subscribeStage, make, of);
+  return useCachedModel(isThrottled ? source.subscribe : source.subscribeStage, make, deps);
 }
 
 /** A value derived from the newest world, even while the past is shown. Used by the timeline and the event log. */
-export const useLiveModel = <T>(make: Make<T>, of: readonly unknown[] = [make]): T =>
-  useMade(useLive().source.subscribe, make, of, true);
+export const useLiveModel = <T>(make: ModelSelector<T>, deps: readonly unknown[] = [make]): T =>
+  useCachedModel(useLive().source.subscribe, make, deps, true);
 
-interface Made<T> {
+interface CachedModel<T> {
   readonly version: number | Detached;
   readonly of: readonly unknown[];
   readonly region: RegionId | null;
   readonly value: T;
 }
 
-function useMade<T>(
+function useCachedModel<T>(
   subscribe: (listener: () => void) => () => void,
-  make: Make<T>,
-  of: readonly unknown[],
+  make: ModelSelector<T>,
+  deps: readonly unknown[],
   live = false,
 ): T {
   const { source } = useLive();
   const detached = useDetached();
   const region = useViewer((viewer) => viewer.region);
-  const last = useRef<Made<T> | null>(null);
+  const last = useRef<CachedModel<T> | null>(null);
   return useSyncExternalStore(subscribe, () => {
-    const kept = last.current;
+    const cached = last.current;
     const version = live ? source.liveVersion : (detached ?? source.version);
-    const same = kept !== null && kept.version === version && kept.region === region;
-    if (same && of.every((each, i) => Object.is(each, kept.of[i]))) return kept.value;
+    const same = cached !== null && cached.version === version && cached.region === region;
+    if (same && deps.every((each, i) => Object.is(each, cached.of[i]))) return cached.value;
     const world = live ? source.live : (detached ?? source).world;
     const now = live ? source.liveAt() : (detached?.at ?? source.shownAt());
-    const made = make(world, now, regionShown(world, region));
-    const value = kept !== null && equalPlain(kept.value, made) ? kept.value : made;
-    if (value !== kept?.value) source.noteRender();
-    last.current = { version, of, region, value };
+    const fresh = make(world, now, regionShown(world, region));
+    const value = cached !== null && equalPlain(cached.value, fresh) ? cached.value : fresh;
+    if (value !== cached?.value) source.noteRender();
+    last.current = { version, of: deps, region, value };
     return value;
   });
 }
 
 /** The past instant being shown, or null for the present. */
-export function useLooking(): Looking | null {
+export function usePastView(): PastView | null {
   const { source } = useLive();
   return useSyncExternalStore(source.subscribe, () => source.looking);
 }
@@ -119,7 +123,7 @@ export function useIsPast(): boolean {
 }
 
 /** Set during a replay of the run's story. */
-export function useReplayedStory(): Story | undefined {
+export function useReplayedStory(): StoryExtent | undefined {
   const { source } = useLive();
   return useSyncExternalStore(source.subscribe, () => source.lookBack.story);
 }
@@ -131,7 +135,7 @@ export function useFrame(draw: FrameListener): void {
   // A frame can come before a passive effect, and would then draw with the last render's layout.
   useLayoutEffect(() => {
     latest.current = (now, wallMs) => draw(detached?.at ?? now, wallMs);
-    stir();
+    wakeFrameLoop();
   });
   const [caught, setCaught] = useState<{ readonly error: unknown } | null>(null);
   useEffect(
@@ -160,19 +164,19 @@ export function useFrameAndLayout(draw: (now: Micros) => void): void {
 const LINES_SHOWN = 600;
 
 /** The newest lines of the event list at the moment that is drawn, oldest first. */
-export const useLines = (): readonly Line[] =>
+export const useLines = (): readonly ListLine[] =>
   useSameLines(({ lines, looking }) => newestLines(lines, looking, LINES_SHOWN));
 
 /** All retained lines, oldest first. */
-export const useAllLines = (): readonly Line[] => useSameLines(({ lines }) => lines);
+export const useAllLines = (): readonly ListLine[] => useSameLines(({ lines }) => lines);
 
 /** Returns the same array until its lines change. */
-function useSameLines(read: (source: WorldSource) => readonly Line[]): readonly Line[] {
+function useSameLines(read: (source: WorldSource) => readonly ListLine[]): readonly ListLine[] {
   const { source } = useLive();
-  const kept = useRef<{ version: number; lines: readonly Line[] } | null>(null);
+  const cached = useRef<{ version: number; lines: readonly ListLine[] } | null>(null);
   return useSyncExternalStore(source.subscribe, () => {
     const version = source.version + source.liveVersion;
-    const before = kept.current;
+    const before = cached.current;
     if (before?.version === version) return before.lines;
     const now = read(source);
     const same =
@@ -181,8 +185,8 @@ function useSameLines(read: (source: WorldSource) => readonly Line[]): readonly 
       before.lines.at(-1) === now.at(-1);
     if (!same) source.noteRender();
     // Copy the list, because the source keeps modifying its own.
-    kept.current = { version, lines: same ? before.lines : now.slice() };
-    return kept.current.lines;
+    cached.current = { version, lines: same ? before.lines : now.slice() };
+    return cached.current.lines;
   });
 }
 

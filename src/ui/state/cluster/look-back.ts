@@ -3,15 +3,15 @@
 
 import { countWhile } from '../../../base/sorted.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
-import { Past, recordsUntil } from '../../../projections/fold/past.ts';
-import type { Line } from '../../../projections/topics/wording/line.ts';
+import { WorldHistory, recordsUntil } from '../../../projections/fold/world-history.ts';
+import type { ListLine } from '../../../projections/topics/wording/line.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Cut } from '../../../sim/replay.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { advanceReplay, type ReplayPart } from './replay-pace.ts';
 
 /** The state shown while the user views the past. */
-export interface Looking {
+export interface PastView {
   readonly at: Micros;
   /** The number of journal records up to this point. */
   readonly records: number;
@@ -22,16 +22,16 @@ export interface Looking {
 
 /** The newest of these lines, oldest first. In the past, only lines that existed by then are included. */
 export function newestLines(
-  lines: readonly Line[],
-  looking: Pick<Looking, 'records'> | null,
+  lines: readonly ListLine[],
+  looking: Pick<PastView, 'records'> | null,
   most: number,
-): readonly Line[] {
-  const told = looking === null ? lines.length : countWhile(lines, ({ n }) => n < looking.records);
-  return lines.slice(Math.max(0, told - most), told);
+): readonly ListLine[] {
+  const end = looking === null ? lines.length : countWhile(lines, ({ n }) => n < looking.records);
+  return lines.slice(Math.max(0, end - most), end);
 }
 
 /** A story is `shortened` if its first action is older than the records that the page keeps. */
-export type Story = 'whole' | 'shortened';
+export type StoryExtent = 'whole' | 'shortened';
 
 /** An interval of the past that plays at its own pace and stops at its end. */
 interface Excerpt {
@@ -39,7 +39,7 @@ interface Excerpt {
   readonly to: Micros;
   readonly parts: readonly ReplayPart[];
   /** The replay of a run's story ends in the present, even if the cluster has run on meanwhile. */
-  readonly story?: Story;
+  readonly story?: StoryExtent;
   /** Called if the excerpt plays to its end. */
   readonly onEnd?: (() => void) | undefined;
 }
@@ -49,11 +49,11 @@ const FASTEST: Micros = 2_000_000;
 const LONGEST_FRAME_MS = 100;
 
 export class LookBack {
-  looking: Looking | null = null;
+  looking: PastView | null = null;
   readonly #session: Session;
   readonly #changed: () => void;
   readonly #listeners = new Set<() => void>();
-  readonly #past = new Past();
+  readonly #past = new WorldHistory();
   #wanted: Cut | null = null;
   #wallMs: number | null = null;
   /** The fraction of a microsecond of virtual time left over from the last frame. */
@@ -171,7 +171,7 @@ export class LookBack {
   }
 
   /** Set while a replay of the run's story is playing or paused. */
-  get story(): Story | undefined {
+  get story(): StoryExtent | undefined {
     return this.#excerpt?.story;
   }
 
@@ -216,7 +216,7 @@ export class LookBack {
     return this.#past.begins(this.#session.kept())?.records ?? Infinity;
   }
 
-  #replay(looking: Looking, wallMs: number): void {
+  #replay(looking: PastView, wallMs: number): void {
     const elapsed = Math.min(wallMs - (this.#wallMs ?? wallMs), LONGEST_FRAME_MS);
     this.#wallMs = wallMs;
     const { speed } = this.#session.state();

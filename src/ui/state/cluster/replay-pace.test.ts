@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { advanceReplay, fractionAt, instantAt } from './replay-pace.ts';
+import { advanceReplay, fractionAt, timeAtFraction } from './replay-pace.ts';
 
 const PARTS = [
   { from: 1000, to: 5_001_000, wallMs: 500 },
@@ -29,7 +29,7 @@ test('neither a replay nor its slider shows the time between two parts', () => {
   expect([0, 150, 500, 1000, 1200].map((at) => fractionAt(parts, at))).toEqual([
     0, 0.125, 0.25, 0.5, 1,
   ]);
-  expect([0, 0.2499, 0.25, 0.5, 1].map((each) => instantAt(parts, each))).toEqual([
+  expect([0, 0.2499, 0.25, 0.5, 1].map((each) => timeAtFraction(parts, each))).toEqual([
     100,
     199,
     900,

@@ -38,7 +38,7 @@ export function fractionAt(parts: readonly ReplayPart[], at: Micros): number {
 }
 
 /** The inverse of `fractionAt`. The slider's end is the present, which keeps moving, so it maps to infinity. */
-export function instantAt(parts: readonly ReplayPart[], fraction: number): Micros {
+export function timeAtFraction(parts: readonly ReplayPart[], fraction: number): Micros {
   if (fraction >= 1) return Infinity;
   let restMs = fraction * wallMsOf(parts);
   for (const { from, to, wallMs } of parts) {

@@ -4,7 +4,7 @@ import { expect, test, vi } from 'vitest';
 import type { RecordListener, Session } from '../../../browser/protocol/session-types.ts';
 import { recorded } from '../../../testing/harness/drivers/lab-of.ts';
 import { inScrambled } from '../../../testing/scrambled-language.ts';
-import { loadSoonParts } from '../../components/soon.ts';
+import { loadDeferredParts } from '../../components/deferred.ts';
 import { WorldSource } from './world-source.ts';
 
 vi.spyOn(performance, 'now').mockReturnValue(0);
@@ -63,7 +63,7 @@ test('what the page knows of a record goes when the record does', async () => {
   };
   const source = new WorldSource(session as unknown as Session);
   for (const listener of listeners) listener.records(records, 10_000_000);
-  const { numbers } = source.told();
+  const { numbers } = source.eventIndex();
   expect(records.map(({ id }) => numbers.of(id))).toEqual(
     records.map(({ n }) => (n < 500 ? null : n)),
   );
@@ -82,7 +82,7 @@ test('the event list catches up when its code arrives, and is worded again in an
     return source;
   };
   const source = fedSource();
-  await loadSoonParts();
+  await loadDeferredParts();
   const english = [...source.lines];
   expect(english.length).toBeGreaterThan(5);
   expect(english).toEqual(fedSource().lines);

@@ -9,19 +9,21 @@ import type { EventList } from '../../../projections/explanations/events/event-l
 import type { EventIndex } from '../../../projections/explanations/triggers/triggers.ts';
 import { foldRecord } from '../../../projections/fold/fold.ts';
 import { newWorld, type World } from '../../../projections/state/world.ts';
-import type { Line } from '../../../projections/topics/wording/line.ts';
+import type { ListLine } from '../../../projections/topics/wording/line.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
-import { soonModule } from '../../components/soon.ts';
-import { LookBack, type Looking } from './look-back.ts';
+import { deferredModule } from '../../components/deferred.ts';
+import { LookBack, type PastView } from './look-back.ts';
 import { reportFailure, setViewer, useViewer } from '../selection/viewer-store.ts';
 import { RecordNumbers } from '../../../projections/explanations/triggers/record-numbers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 
 /** The event sentences are a large download, so the first screen does not wait for them and an embed never loads them. */
-const listing = soonModule(() => import('../../../projections/explanations/events/event-list.ts'));
+const listing = deferredModule(
+  () => import('../../../projections/explanations/events/event-list.ts'),
+);
 
-const NO_LINES: readonly Line[] = [];
+const NO_LINES: readonly ListLine[] = [];
 
 type Subscribe = (listener: () => void) => () => void;
 
@@ -136,12 +138,12 @@ export class WorldSource {
   }
 
   /** The past instant being shown, or null for the present. */
-  get looking(): Looking | null {
+  get looking(): PastView | null {
     return this.lookBack.looking;
   }
 
   /** The newest lines, oldest first. */
-  get lines(): readonly Line[] {
+  get lines(): readonly ListLine[] {
     if (this.#list === null || this.#listedIn !== languageNow()) this.#listAgain();
     return this.#list?.lines ?? NO_LINES;
   }
@@ -168,7 +170,7 @@ export class WorldSource {
   }
 
   /** The lines together with their journal records, for tracing causes. */
-  told(): EventIndex {
+  eventIndex(): EventIndex {
     return { lines: this.lines, kept: this.#session.kept(), numbers: this.#numbers };
   }
 
@@ -242,7 +244,7 @@ export class WorldSource {
     const share = Math.ceil(this.#due.length / frames);
     const most = frames === 1 ? Infinity : this.#rendersPerFrame;
     const before = this.#renders;
-    for (let told = 0; told < share && this.#renders - before < most; told++) {
+    for (let notified = 0; notified < share && this.#renders - before < most; notified++) {
       const listener = this.#due.shift();
       if (listener !== undefined && this.#listeners.has(listener)) listener();
       if (wallClock.now() > end) break;

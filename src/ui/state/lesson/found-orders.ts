@@ -2,19 +2,19 @@
 // schedule show that order.
 
 import { create } from 'zustand';
-import { recall, remember } from '../../platform/memory.ts';
+import { readLocal, writeLocal } from '../../platform/web-storage.ts';
 import { stepShown, useScene } from './scene-store.ts';
 
 const KEY = 'found-orders';
 
 /** Each order is stored under the `text` of its step's schedule. */
 const useFoundOrders = create<Readonly<Record<string, unknown>>>()(
-  () => recall('sessionStorage', KEY) ?? {},
+  () => readLocal('sessionStorage', KEY) ?? {},
 );
 
 export function noteWrongOrder(text: string, order: string): void {
   useFoundOrders.setState({ [text]: order });
-  remember('sessionStorage', KEY, useFoundOrders.getState());
+  writeLocal('sessionStorage', KEY, useFoundOrders.getState());
 }
 
 export const useFoundOrder = (text: string): string | null =>

@@ -2,36 +2,36 @@
 // judges exactly what is shown. It also judges handed-in runs again.
 
 import { create } from 'zustand';
-import type { Attempt } from '../../../scenes/attempt.ts';
+import type { ChallengeAttempt } from '../../../scenes/attempt.ts';
 import type { Referee } from '../../../scenes/referee.ts';
 import type { Command } from '../../../sim/command.ts';
-import type { Offered } from '../../../lab/console/forbidden.ts';
+import type { OfferEffects } from '../../../lab/console/forbidden.ts';
 import { limitAdvice } from '../../../projections/topics/wording/advice.ts';
 import type { World } from '../../../projections/state/world.ts';
 
-interface Refereed {
+interface AttemptState {
   /** Null if no challenge is open, or if its script is still running. */
-  readonly attempt: Attempt | null;
+  readonly attempt: ChallengeAttempt | null;
   /** The number of the record after which the picture shows the win. */
   readonly winningRecord: number | null;
 }
 
-export const useAttempt = create<Refereed>()(() => ({ attempt: null, winningRecord: null }));
+export const useAttempt = create<AttemptState>()(() => ({ attempt: null, winningRecord: null }));
 
 /** The referee for one scene's worker. It keeps its attempt while another screen is shown. */
-export interface Watch {
-  readonly attempt: () => Attempt | null;
+export interface RefereeWatcher {
+  readonly attempt: () => ChallengeAttempt | null;
   /** The current referee, or one that has seen only the given number of records. */
   readonly at: (records: number | null) => Referee | null;
-  readonly whyForbidden: (world: World, offered: Offered) => string | null;
+  readonly whyForbidden: (world: World, offered: OfferEffects) => string | null;
   readonly hasActions: () => boolean;
   readonly stop: () => void;
 }
 
-let shown: Watch | null = null;
+let shown: RefereeWatcher | null = null;
 
 /** Makes the page show this referee's attempt. */
-export function showReferee(watch: Watch | null): void {
+export function showReferee(watch: RefereeWatcher | null): void {
   shown = watch;
   publishAttempt();
 }
@@ -57,7 +57,7 @@ export function challengeRefusal(
 }
 
 /** The reason that the open challenge never allows this action. Null if it is allowed or no challenge is open. */
-export const challengeBan = (world: World, offered: Offered): string | null =>
+export const challengeBan = (world: World, offered: OfferEffects): string | null =>
   shown?.whyForbidden(world, offered) ?? null;
 
 export const mayOfferLines = (world: World, lines: readonly string[]): boolean =>

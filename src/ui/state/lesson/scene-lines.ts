@@ -2,18 +2,23 @@
 // it.
 
 import { useMemo } from 'react';
-import { lineInVoice } from '../../../projections/explanations/events/all.ts';
-import type { Line } from '../../../projections/topics/wording/line.ts';
+import { lineInPerspective } from '../../../projections/explanations/events/explain-event.ts';
+import type { ListLine } from '../../../projections/topics/wording/line.ts';
 import { useScene } from './scene-store.ts';
-import { voiceOfAct, type Told } from './scene-voice.ts';
+import { perspectiveOfAct, type SceneActors } from './scene-perspective.ts';
 
 /** If all commands are the user's, this returns the same array, so that no view re-renders. */
-export const linesInSceneVoice = (state: Told, lines: readonly Line[]): readonly Line[] =>
+export const linesForScene = (
+  state: SceneActors,
+  lines: readonly ListLine[],
+): readonly ListLine[] =>
   state.scene === null && state.staged === null
     ? lines
-    : lines.map((line) => (line.act === null ? line : lineInVoice(line, voiceOfAct(state, line))));
+    : lines.map((line) =>
+        line.act === null ? line : lineInPerspective(line, perspectiveOfAct(state, line)),
+      );
 
-export function useInSceneVoice(lines: readonly Line[]): readonly Line[] {
+export function useLinesForScene(lines: readonly ListLine[]): readonly ListLine[] {
   const state = useScene();
-  return useMemo(() => linesInSceneVoice(state, lines), [state, lines]);
+  return useMemo(() => linesForScene(state, lines), [state, lines]);
 }

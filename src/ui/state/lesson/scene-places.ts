@@ -1,18 +1,18 @@
 // Converts between a lesson position in a URL (a step or question number) and the state of the open scene.
 
 import type { Scene } from '../../../scenes/scene-format.ts';
-import type { Place } from '../../navigation/route.ts';
+import type { SceneAnchor } from '../../navigation/route.ts';
 import type { SceneState } from './scene-store.ts';
 
 /** The number of completed steps at this position. */
-export function stepsAt({ script }: Scene, { step, question }: Place): number {
+export function stepsAt({ script }: Scene, { step, question }: SceneAnchor): number {
   const asked = script.flatMap(({ ask }, i) => (ask === null ? [] : [i]));
-  const wanted = question === undefined ? step : asked[Math.min(question, asked.length) - 1];
-  return Math.max(1, Math.min(wanted ?? 1, script.length));
+  const target = question === undefined ? step : asked[Math.min(question, asked.length) - 1];
+  return Math.max(1, Math.min(target ?? 1, script.length));
 }
 
 /** The open scene's current position. */
-export function placeNow({ scene, steps, asking, note }: SceneState): Place {
+export function placeNow({ scene, steps, asking, note }: SceneState): SceneAnchor {
   if (scene === null) return {};
   const asked = scene.script.slice(0, steps.length + 1).filter(({ ask }) => ask !== null).length;
   return {

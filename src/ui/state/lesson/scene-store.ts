@@ -4,11 +4,11 @@
 import { create } from 'zustand';
 import { NONE } from '../../../base/lists.ts';
 import type { HandIn } from '../../../grading/hand-in.ts';
-import type { Actor } from '../../../projections/topics/wording/voice.ts';
-import type { Scene, Step, Try } from '../../../scenes/scene-format.ts';
+import type { Actor } from '../../../projections/topics/wording/perspective.ts';
+import type { Scene, SceneStep, StepTry } from '../../../scenes/scene-format.ts';
 import { clusterFor, figureStepFor, pictureOf } from '../../../scenes/scene-picture.ts';
 import type { StepDone, StepFailed } from '../../../scenes/scene-run.ts';
-import type { Move, Tried } from '../../../scenes/scene-try.ts';
+import type { HandleMove, TryResult } from '../../../scenes/scene-try.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { Picture } from '../../../projections/pictures/views/names.ts';
 import type { Selection } from '../selection/viewer-store.ts';
@@ -36,7 +36,7 @@ export interface RunNote {
   readonly close: () => void;
 }
 
-export interface Watched {
+export interface WatchedRun {
   readonly name: string;
   /** The timeline shows no more time than this, so that a short run fills it. */
   readonly span: Micros;
@@ -51,7 +51,7 @@ export interface SceneState {
   /** A handed-in run of the scene's challenge, which is shown in place of the scene. */
   readonly handIn: HandIn | null;
   /** A single run from a chart, shown without a scene. `leave` returns to the chart. */
-  readonly watched: Watched | null;
+  readonly watched: WatchedRun | null;
   /** A note that came with the link. It is shown until `until` steps are complete. */
   readonly note: { readonly text: string; readonly until: number } | null;
   readonly phase: ScenePhase;
@@ -81,10 +81,10 @@ export interface SceneState {
   /** The kind of picture that the user chose for all steps, or null for each step's default. */
   readonly shows: 'figure' | 'cluster' | null;
   /** The user's moves of the step's handles. */
-  readonly moves: readonly Move[];
+  readonly moves: readonly HandleMove[];
   /** The moves whose run the figure currently draws instead of the scene's. They may lag behind `moves`. */
-  readonly drawnMoves: readonly Move[];
-  readonly tried: Tried | null;
+  readonly drawnMoves: readonly HandleMove[];
+  readonly tried: TryResult | null;
   /** Whether any move has met the “Try it” goal. It stays true while the user keeps experimenting. */
   readonly isAchieved: boolean;
   /** Why the cluster refused the last move. */
@@ -133,13 +133,13 @@ export const useScene = create<SceneState>()(() => NO_SCENE);
 export const setScene = useScene.setState;
 
 /** Whether the user, and not a scene, performed the last action. */
-export const useVisitorActs = (): boolean =>
+export const useIsUserActing = (): boolean =>
   useScene((state) => state.scene === null || state.touched);
 
 export const useInScene = (): boolean => useScene((state) => state.scene !== null);
 
 /** The step that the picture is about: the one that is running, or else the one that is being read. */
-export function stepShown({ scene, steps, phase, world }: SceneState): Step | undefined {
+export function stepShown({ scene, steps, phase, world }: SceneState): SceneStep | undefined {
   if (world === null) return scene?.script[steps.length - Number(phase !== 'running')];
   const asked = scene?.script[steps.length - 1];
   const other = asked?.ask?.options.find(({ id }) => id === world.option)?.world?.script.at(-1);
@@ -186,7 +186,7 @@ export const useIsAhead = (ref: string): boolean =>
   );
 
 /** The “Try it” task whose handles the user can drag now, if any. */
-export const tryShown = (state: SceneState): Try | null =>
+export const tryShown = (state: SceneState): StepTry | null =>
   state.phase === 'standing' && !state.asking && !state.touched && state.world === null
     ? (state.scene?.script[state.steps.length - 1]?.try ?? null)
     : null;

@@ -1,10 +1,13 @@
 // Finds the action that the open lesson is waiting for the student to take, with the label and icon for its buttons.
 
-import { commandIcon } from '../../../projections/topics/commands/all.ts';
-import { COMMAND_ICONS, type CommandIcon } from '../../../projections/topics/commands/table.ts';
+import { commandIcon } from '../../../projections/topics/commands/command-words.ts';
+import {
+  COMMAND_ICONS,
+  type CommandIcon,
+} from '../../../projections/topics/commands/words-table.ts';
 import { readAhead } from '../../../scenes/read-ahead.ts';
-import type { Step } from '../../../scenes/scene-format.ts';
-import { plainText, sayerOf } from '../../../scenes/scene-words.ts';
+import type { SceneStep } from '../../../scenes/scene-format.ts';
+import { plainText, sceneTextRenderer } from '../../../scenes/scene-words.ts';
 import type { IconName } from '../../components/icon.tsx';
 import type { SceneState } from './scene-store.ts';
 
@@ -23,14 +26,14 @@ function iconOfLine(line: string): CommandIcon | null {
   const { action } = read;
   if (action.type === 'command') return commandIcon(action.command);
   // A transaction's step has its commands only once it is planned.
-  if (action.type !== 'try' || action.wish.type !== 'step') return null;
-  return ['read', 'scan'].includes(action.wish.step.does) ? 'eye' : 'send';
+  if (action.type !== 'try' || action.request.type !== 'step') return null;
+  return ['read', 'scan'].includes(action.request.step.does) ? 'eye' : 'send';
 }
 
 /** Selectors ask on every change of the lesson's state, so each step's lines are read only once. */
-const icons = new WeakMap<Step, IconName>();
+const icons = new WeakMap<SceneStep, IconName>();
 
-function iconOf(step: Step): IconName {
+function iconOf(step: SceneStep): IconName {
   const known = icons.get(step);
   if (known !== undefined) return known;
   const own = step.do.map(iconOfLine);
@@ -46,7 +49,7 @@ export function actionAhead({ scene, steps }: SceneState): ShownAction | null {
   const { label, on } = step.action;
   const bound = steps.at(-1)?.bound ?? {};
   return {
-    label: sayerOf(scene, bound)(label),
+    label: sceneTextRenderer(scene, bound)(label),
     icon: iconOf(step),
     on: on === undefined ? null : plainText(on, bound),
   };

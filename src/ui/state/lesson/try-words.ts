@@ -1,6 +1,6 @@
 // The text of a lesson's “Try it” box: the task, or the user's finding while the figure shows a run that meets the goal.
 
-import { sayerOf } from '../../../scenes/scene-words.ts';
+import { sceneTextRenderer } from '../../../scenes/scene-words.ts';
 import { tryShown, type SceneState } from './scene-store.ts';
 
 export function tryWords(state: SceneState): string | null {
@@ -8,9 +8,10 @@ export function tryWords(state: SceneState): string | null {
   const shown = tryShown(state);
   if (scene === null || shown === null) return null;
   const bound = steps.at(-1)?.bound;
-  if (shown.goal === undefined || !tried?.meetsGoal) return sayerOf(scene, bound)(shown.say);
+  if (shown.goal === undefined || !tried?.meetsGoal)
+    return sceneTextRenderer(scene, bound)(shown.say);
   const values = { ...bound };
   for (const { name, start } of shown.handles) values[name] = start ?? null;
   for (const { name, value } of drawnMoves) values[name] = value;
-  return sayerOf(scene, values)(shown.goal.say);
+  return sceneTextRenderer(scene, values)(shown.goal.say);
 }

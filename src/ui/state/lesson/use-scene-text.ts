@@ -1,10 +1,10 @@
 // Gives a component the texts of the open scene in the reader's language.
 
-import type { Text } from '../../../language/authored.ts';
+import type { LocalizedText } from '../../../language/authored.ts';
 import { sceneText } from '../../../scenes/scene-words.ts';
 import { useScene } from './scene-store.ts';
 
-export function useSceneText(): (text: Text) => string {
+export function useSceneText(): (text: LocalizedText) => string {
   const id = useScene(({ scene }) => scene?.id ?? '');
   return (text) => sceneText({ id }, text);
 }

@@ -3,22 +3,22 @@
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { whyForbidden } from '../../../lab/console/forbidden.ts';
-import { Lab } from '../../../lab/lab.ts';
-import type { Attempt } from '../../../scenes/attempt.ts';
+import { ClusterLab } from '../../../lab/lab.ts';
+import type { ChallengeAttempt } from '../../../scenes/attempt.ts';
 import { refereeIn } from '../../../scenes/referee.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
-import { publishAttempt, type Watch } from './referee-store.ts';
+import { publishAttempt, type RefereeWatcher } from './referee-store.ts';
 
-export function watchChallenge(scene: Scene, session: Session): Watch {
+export function watchChallenge(scene: Scene, session: Session): RefereeWatcher {
   const newReferee = (records: readonly JournalRecord[]) => {
-    const lab = new Lab({ loom: '', build: '' });
+    const lab = new ClusterLab({ loom: '', build: '' });
     const its = refereeIn(lab, scene);
     lab.take(records);
     return { lab, referee: its };
   };
   let judged = newReferee([]);
-  const attempt = (): Attempt | null =>
+  const attempt = (): ChallengeAttempt | null =>
     judged.referee?.hasBegun === true ? judged.referee.attempt : null;
   const begin = (records: readonly JournalRecord[]): void => {
     judged = newReferee(records);

@@ -5,15 +5,20 @@ import { create } from 'zustand';
 import { t } from '../../../language/translate.ts';
 import { navigate } from '../../navigation/navigate.ts';
 import { storedCollection } from '../../platform/stored-collection.ts';
-import { noRoomWords, readText, recall, type Item } from '../../platform/memory.ts';
+import {
+  storageFullWords,
+  readText,
+  readLocal,
+  type LocalItem,
+} from '../../platform/web-storage.ts';
 import { closeNotice, showNotice } from '../../platform/notices.ts';
 import { askToPersist } from '../../platform/persistence.ts';
 
 const KIND = 'editor';
 
 /** Earlier releases stored their only draft as JSON under the bare key. */
-function earlierDraft(): Item[] {
-  const field = recall('localStorage', KIND)?.['text'];
+function earlierDraft(): LocalItem[] {
+  const field = readLocal('localStorage', KIND)?.['text'];
   const text = typeof field === 'string' ? field : readText('localStorage', KIND);
   return text === null ? [] : [{ key: KIND, text }];
 }
@@ -36,8 +41,8 @@ const open = (text: string | null): void =>
   useEditor.setState(({ opened }) => ({ text, opened: opened + 1 }));
 
 /** The stored version that this tab's text is based on, and the newest version if it could not be stored. */
-let base: Item | null = null;
-let refused: Item | null = null;
+let base: LocalItem | null = null;
+let refused: LocalItem | null = null;
 
 export function writeLesson(text: string): void {
   const put = drafts.put(text, { replaces: [base, refused].filter((item) => item !== null) });
@@ -50,7 +55,7 @@ export function writeLesson(text: string): void {
     showNotice({
       topic: 'draft',
       text: t('Your changes are not stored. {reason} Press Save to keep them as a file.', {
-        reason: noRoomWords(),
+        reason: storageFullWords(),
       }),
     });
   refused = put.refusal === null ? null : put;
@@ -58,7 +63,7 @@ export function writeLesson(text: string): void {
 }
 
 /** Opens a stored draft, or starts a new one from a text. With neither, it continues this tab's draft or the newest one. */
-export function chooseDraft(from?: Item | string): void {
+export function chooseDraft(from?: LocalItem | string): void {
   const [newest] = drafts.use.getState().entries;
   const chosen = from ?? (useEditor.getState().text === null ? newest : undefined);
   if (chosen !== undefined) {
@@ -68,13 +73,13 @@ export function chooseDraft(from?: Item | string): void {
   }
 }
 
-export function openEditor(from?: Item | string): void {
+export function openEditor(from?: LocalItem | string): void {
   chooseDraft(from);
   navigate({ screen: 'editor' });
 }
 
 /** Returns a function that restores the draft. */
-export function removeDraft(draft: Item): () => void {
+export function removeDraft(draft: LocalItem): () => void {
   if (draft.key === (refused ?? base)?.key) {
     base = null;
     refused = null;

@@ -10,11 +10,11 @@ import { t } from '../../../language/translate.ts';
 import { series } from '../../../projections/state/format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import type { SelectOption } from '../../components/fields.tsx';
-import { useOwnScenes } from './own-scenes.ts';
+import { useCustomScenes } from './custom-scenes.ts';
 
 /** Returns the scene with this id, or an error that lists the known ids. */
 export function sceneNamed(id: string): Read<{ readonly scene: Scene }> {
-  const own = useOwnScenes.getState().scenes.find((scene) => scene.id === id);
+  const own = useCustomScenes.getState().scenes.find((scene) => scene.id === id);
   if (own !== undefined) return { ok: true, scene: own };
   const source = BUILT_IN.find((each) => each.id === id);
   if (source !== undefined) return readSceneData(source);
@@ -27,25 +27,25 @@ export function sceneNamed(id: string): Read<{ readonly scene: Scene }> {
 export const builtInChallenges = (): Scene[] =>
   readBuiltIn(BUILT_IN.filter(({ challenge }) => challenge !== undefined));
 
-interface Known {
+interface SceneGroup {
   readonly title: string;
   readonly scenes: readonly Scene[];
 }
 
-const builtInGroups = (): Known[] =>
+const builtInGroups = (): SceneGroup[] =>
   SCENE_GROUPS.map(({ title, scenes }) => ({ title: title(), scenes: readBuiltIn(scenes) }));
 
 /** All scenes that can be opened, grouped by chapter. The list updates with changes in other tabs. */
-export function useKnownGroups(): readonly Known[] {
+export function useKnownGroups(): readonly SceneGroup[] {
   const [builtIn] = useState(builtInGroups);
-  const scenes = useOwnScenes((own) => own.scenes);
+  const scenes = useCustomScenes((own) => own.scenes);
   return useMemo(
     () => (scenes.length === 0 ? builtIn : [...builtIn, { title: t('Your own'), scenes }]),
     [builtIn, scenes],
   );
 }
 
-export const sceneOptions = (groups: readonly Known[]): SelectOption[] =>
+export const sceneOptions = (groups: readonly SceneGroup[]): SelectOption[] =>
   groups.map(({ title, scenes }) => ({
     heading: title,
     options: scenes.map((scene) => [scene.id, sceneTitle(scene)]),

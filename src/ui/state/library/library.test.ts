@@ -9,8 +9,8 @@ afterAll(() => vi.unstubAllGlobals());
 const { noticesNow } = await import('../../platform/notices.ts');
 const { chooseDraft, drafts, removeDraft, useEditor, writeLesson } =
   await import('./editor-store.ts');
-const { exerciseTitle, keepExercise } = await import('./own-exercises.ts');
-const { keepScene, useOwnScenes } = await import('./own-scenes.ts');
+const { exerciseTitle, storeExercise } = await import('./custom-exercises.ts');
+const { storeScene, useCustomScenes } = await import('./custom-scenes.ts');
 const { noteExperiment, useProgress } = await import('./progress.ts');
 
 test('typing replaces only the open draft, and removing that draft empties the editor', () => {
@@ -37,10 +37,10 @@ test('typing replaces only the open draft, and removing that draft empties the e
 });
 
 test('only a changed exercise offers to bring back its earlier version', () => {
-  for (const text of [EXERCISE, EXERCISE]) keepExercise(text);
+  for (const text of [EXERCISE, EXERCISE]) storeExercise(text);
   expect(noticesNow()).toEqual([]);
 
-  keepExercise(EXERCISE.replace('Which', 'What'));
+  storeExercise(EXERCISE.replace('Which', 'What'));
   expect(exerciseTitle('own-term')).toMatch(/^What/);
   noticesNow()[0]?.buttons?.[0]?.run();
   expect(exerciseTitle('own-term')).toMatch(/^Which/);
@@ -65,11 +65,11 @@ test('the 61st own lesson is listed but not stored, and a stored one can still b
     cluster: { stores: 3 },
     script,
   });
-  expect(keepScene(scene).id).toBe('my-elect');
+  expect(storeScene(scene).id).toBe('my-elect');
 
-  for (let number = 2; number <= 61; number++) keepScene({ ...scene, id: `lesson-${number}` });
-  keepScene({ ...scene, title: 'New' });
-  const { scenes, unstored } = useOwnScenes.getState();
+  for (let number = 2; number <= 61; number++) storeScene({ ...scene, id: `lesson-${number}` });
+  storeScene({ ...scene, title: 'New' });
+  const { scenes, unstored } = useCustomScenes.getState();
   expect(scenes).toHaveLength(61);
   expect(unstored.map(({ id }) => id)).toEqual(['lesson-61']);
   expect(noticesNow().at(-1)?.text).toContain('at most 60');

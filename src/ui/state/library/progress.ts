@@ -6,21 +6,21 @@ import { create } from 'zustand';
 import { onLanguageChange, t } from '../../../language/translate.ts';
 import { storedCollection } from '../../platform/stored-collection.ts';
 import {
-  forget,
-  noRoomWords,
+  removeLocal,
+  storageFullWords,
   parseJson,
   readText,
-  remember,
+  writeLocal,
   writeText,
-  type Unreadable,
-} from '../../platform/memory.ts';
+  type UnreadableItem,
+} from '../../platform/web-storage.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { askToPersist } from '../../platform/persistence.ts';
 import { isRecord } from '../../../base/plain.ts';
 
-export interface Progress {
+export interface CourseProgress {
   /** For each started lesson, the ids of the answered steps (right or wrong), and whether it was finished. */
-  readonly lessons: Readonly<Record<string, LessonProgress>>;
+  readonly lessons: Readonly<Record<string, LessonStatus>>;
   /** For each challenge, the fewest actions that solved it. */
   readonly challenges: Readonly<Record<string, number>>;
   /** For each challenge, the number of hints opened. */
@@ -31,7 +31,7 @@ export interface Progress {
   readonly last: string | null;
 }
 
-export interface LessonProgress {
+export interface LessonStatus {
   readonly answered: readonly string[];
   readonly done: boolean;
 }
@@ -43,25 +43,25 @@ type Fact =
   | `${'solved' | 'hints' | 'missed'}.${string}.${number}`;
 
 const KEY = 'progress';
-const NONE: LessonProgress = { answered: [], done: false };
+const NONE: LessonStatus = { answered: [], done: false };
 
-const progressOf = ({ lessons }: Pick<Progress, 'lessons'>, id: string): LessonProgress =>
+const progressOf = ({ lessons }: Pick<CourseProgress, 'lessons'>, id: string): LessonStatus =>
   (Object.hasOwn(lessons, id) ? lessons[id] : undefined) ?? NONE;
 
-export function hintsOf({ hints }: Pick<Progress, 'hints'>, id: string): number {
+export function hintsOf({ hints }: Pick<CourseProgress, 'hints'>, id: string): number {
   const count = isRecord(hints) && Object.hasOwn(hints, id) ? hints[id] : 0;
   return typeof count === 'number' ? count : 0;
 }
 
-const fewestMissed = ({ missed = {} }: Progress, id: string): number =>
+const fewestMissed = ({ missed = {} }: CourseProgress, id: string): number =>
   (Object.hasOwn(missed, id) ? missed[id] : undefined) ?? Infinity;
 
 /** Returns the same object if the facts add nothing. Unknown facts, which a later release may write, are skipped. */
-function withFacts(progress: Progress, added: readonly string[]): Progress {
+function withFacts(progress: CourseProgress, added: readonly string[]): CourseProgress {
   return added.reduce((sum, fact) => {
     const [kind, id = '', detail = ''] = fact.split('.');
     const lesson = progressOf(sum, id);
-    const changed = (change: Partial<LessonProgress>): Progress => ({
+    const changed = (change: Partial<LessonStatus>): CourseProgress => ({
       ...sum,
       lessons: { ...sum.lessons, [id]: { ...lesson, ...change } },
     });
@@ -80,7 +80,7 @@ function withFacts(progress: Progress, added: readonly string[]): Progress {
   }, progress);
 }
 
-const isLesson = (data: unknown): data is LessonProgress =>
+const isLesson = (data: unknown): data is LessonStatus =>
   isRecord(data) &&
   typeof data['done'] === 'boolean' &&
   Array.isArray(data['answered']) &&
@@ -89,7 +89,7 @@ const isLesson = (data: unknown): data is LessonProgress =>
 const isCount = (data: unknown): data is number => typeof data === 'number';
 
 /** Returns the readable parts of the summary. If any part is unreadable, `unreadable` holds the full text. */
-function readSummary(): { summary: Progress; unreadable: Unreadable | null } {
+function readSummary(): { summary: CourseProgress; unreadable: UnreadableItem | null } {
   const text = readText('localStorage', KEY) ?? '{}';
   const data = parseJson(text);
   const fields = isRecord(data) ? data : {};
@@ -124,18 +124,24 @@ const factsThat = (areStored: boolean): string[] =>
     .getState()
     .entries.flatMap(({ value, isStored }) => (isStored === areStored ? [value] : []));
 
-export const useProgress = create<Progress>()(() => ({ lessons: {}, challenges: {}, last: null }));
+export const useProgress = create<CourseProgress>()(() => ({
+  lessons: {},
+  challenges: {},
+  last: null,
+}));
 
 /** An unreadable summary is never overwritten. New facts are still stored under their own keys. */
-export const useUnreadableProgress = create<{ readonly unreadable: Unreadable | null }>()(() => ({
-  unreadable: null,
-}));
+export const useUnreadableProgress = create<{ readonly unreadable: UnreadableItem | null }>()(
+  () => ({
+    unreadable: null,
+  }),
+);
 
 function refresh(last?: string): void {
   const { summary, unreadable } = readSummary();
   const sum = withFacts(summary, factsThat(true));
   const stored = last === undefined || last === sum.last ? sum : { ...sum, last };
-  if (stored !== summary && unreadable === null) remember('localStorage', KEY, stored);
+  if (stored !== summary && unreadable === null) writeLocal('localStorage', KEY, stored);
   const shown = withFacts(stored, factsThat(false));
   const { lessons, challenges, hints = {}, missed = {} } = shown;
   useProgress.setState({ lessons, challenges, hints, missed, last: shown.last });
@@ -157,7 +163,7 @@ function note(fact: Fact, lesson?: string): void {
       showNotice({
         topic: 'progress',
         text: t('Your new progress is not stored. {reason} It lasts until you close this tab.', {
-          reason: noRoomWords(),
+          reason: storageFullWords(),
         }),
       });
   }
@@ -189,7 +195,7 @@ export const noteHints = (id: string, count: number): void => note(`hints.${id}.
 /** Removes the unreadable parts of the progress and keeps the rest. Returns a function that restores them. */
 export function removeUnreadableProgress(): () => void {
   const { summary, unreadable } = readSummary();
-  if (unreadable !== null && !remember('localStorage', KEY, summary)) forget(KEY);
+  if (unreadable !== null && !writeLocal('localStorage', KEY, summary)) removeLocal(KEY);
   refresh();
   return () => {
     if (unreadable !== null) writeText('localStorage', KEY, unreadable.text);

@@ -3,10 +3,10 @@
 import { create } from 'zustand';
 import {
   storedCollection,
-  type Contents,
+  type CollectionContents,
   type ItemRead,
 } from '../../platform/stored-collection.ts';
-import { noRoomWords, parseJson } from '../../platform/memory.ts';
+import { storageFullWords, parseJson } from '../../platform/web-storage.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { askToPersist } from '../../platform/persistence.ts';
 import { t } from '../../../language/translate.ts';
@@ -61,7 +61,7 @@ type Works = Readonly<Record<string, RuleWork>>;
 
 export const storedRules = storedCollection('rule', readWork);
 
-const worksOf = ({ entries }: Contents<RuleWork>): Works =>
+const worksOf = ({ entries }: CollectionContents<RuleWork>): Works =>
   Object.fromEntries(entries.map(({ name, value }) => [name, value]));
 
 /** The student's work, keyed by exercise id. */
@@ -81,7 +81,7 @@ export function noteWork(id: string, change: Partial<RuleWork>): void {
     showNotice({
       topic: 'progress',
       text: t('Your rule is not stored. {reason} It lasts until you close this tab.', {
-        reason: noRoomWords(),
+        reason: storageFullWords(),
       }),
     });
 }

@@ -8,7 +8,14 @@ import type { Scene } from '../../../scenes/scene-format.ts';
 import { readScene, writeScene } from '../../../scenes/scene-reader.ts';
 import { OWN_LESSONS_MAX } from '../../../lab/recording/limits.ts';
 import { storedCollection, type ItemRead } from '../../platform/stored-collection.ts';
-import { forget, parseJson, readText, recall, remember, type Item } from '../../platform/memory.ts';
+import {
+  removeLocal,
+  parseJson,
+  readText,
+  readLocal,
+  writeLocal,
+  type LocalItem,
+} from '../../platform/web-storage.ts';
 import { inLanguage, isText } from '../../../language/authored.ts';
 import { t } from '../../../language/translate.ts';
 import { isRecord } from '../../../base/plain.ts';
@@ -31,7 +38,7 @@ export interface ListedScene {
   readonly scene: Scene;
   readonly isStored: boolean;
   /** There are several copies if two tabs stored the lesson at the same time. */
-  readonly items: Item[];
+  readonly items: LocalItem[];
 }
 
 /** Lists each lesson once, newest first. An unstored lesson may share its id with the stored one that it could not replace. */
@@ -68,7 +75,7 @@ function parse(text: string): ItemRead<Parsed> {
 }
 
 /** A list that cannot be parsed counts as one item. */
-function listItems(): Item[] {
+function listItems(): LocalItem[] {
   const text = readText('localStorage', LIST);
   if (text === null) return [];
   const data = parseJson(text);
@@ -77,11 +84,11 @@ function listItems(): Item[] {
   return entries.map((entry) => ({ key: IN_LIST, text: JSON.stringify(entry) }));
 }
 
-function removeFromList({ key, text }: Item): void {
-  if (key !== IN_LIST) return forget(key);
-  const list = recall('localStorage', LIST);
+function removeFromList({ key, text }: LocalItem): void {
+  if (key !== IN_LIST) return removeLocal(key);
+  const list = readLocal('localStorage', LIST);
   const entries: unknown = list?.['scenes'];
   if (!Array.isArray(entries)) return;
   const scenes = entries.filter((entry) => JSON.stringify(entry) !== text);
-  remember('localStorage', LIST, { ...list, scenes });
+  writeLocal('localStorage', LIST, { ...list, scenes });
 }

@@ -4,16 +4,16 @@ import { create } from 'zustand';
 import { builtInExercises } from '../../../exercises/catalog.ts';
 import type { Exercise } from '../../../exercises/exercise.ts';
 import { keyOf, type Assignment } from '../../../grading/assignment.ts';
-import { exerciseOfTask } from '../../../grading/own-rule.ts';
+import { exerciseOfTask } from '../../../grading/custom-rule.ts';
 import { ruleById } from '../../../tikv/node/all-rules.ts';
 import type { Route } from '../../navigation/route.ts';
-import { storedExercises } from './own-exercises.ts';
+import { storedExercises } from './custom-exercises.ts';
 import { useRuleWork, workOn } from './rule-work.ts';
 import { isPackaged, routeNow } from '../../navigation/navigate.ts';
-import { joined, type AssignedExercise } from './joined.ts';
+import { assignments, type AssignedExercise } from './joined-assignments.ts';
 
 /** The name under which the student's work is stored, and the rule that the exercise asks for. */
-export interface Posed extends Pick<Exercise, 'name' | 'rule'> {
+export interface PosedExercise extends Pick<Exercise, 'name' | 'rule'> {
   /** The exercise's route, or null if this browser has the student's work but not the exercise itself. */
   readonly route: Route | null;
 }
@@ -22,7 +22,9 @@ export interface Posed extends Pick<Exercise, 'name' | 'rule'> {
  * The exercises of the last assignment opened in this tab. Their rules stay hidden when the student leaves the
  * assignment for the workbench or the course.
  */
-const useAssigned = create<{ readonly exercises: readonly Posed[] }>()(() => ({ exercises: [] }));
+const useAssigned = create<{ readonly exercises: readonly PosedExercise[] }>()(() => ({
+  exercises: [],
+}));
 
 export const exercisesIn = ({ tasks }: Pick<Assignment, 'tasks'>): AssignedExercise[] =>
   tasks
@@ -33,7 +35,7 @@ export const exercisesIn = ({ tasks }: Pick<Assignment, 'tasks'>): AssignedExerc
       task: keyOf(task),
     }));
 
-const posedIn = (exercises: readonly AssignedExercise[], body: string): Posed[] =>
+const posedIn = (exercises: readonly AssignedExercise[], body: string): PosedExercise[] =>
   exercises.map(({ name, rule, task }) => ({ name, rule, route: { screen: 'task', body, task } }));
 
 /** `body` is the assignment as it is encoded in its link. */
@@ -45,9 +47,11 @@ export function noteAssignment(assignment: Pick<Assignment, 'tasks'>, body: stri
  * Returns the exercises of every assignment that this browser has opened. They do not count in a presentation, because
  * teachers try their own links, or in a SCORM package, which cannot open another assignment.
  */
-function assignedInAnyTab(): Posed[] {
+function assignedInAnyTab(): PosedExercise[] {
   if (routeNow().present === true || isPackaged()) return [];
-  return joined.use.getState().entries.flatMap(({ value }) => posedIn(value.exercises, value.body));
+  return assignments.use
+    .getState()
+    .entries.flatMap(({ value }) => posedIn(value.exercises, value.body));
 }
 
 /** Returns the route to this exercise within the open assignment, or null if it is not assigned. */
@@ -55,23 +59,23 @@ export const assignedRoute = (name: string): Route | null =>
   useAssigned.getState().exercises.find((exercise) => exercise.name === name)?.route ?? null;
 
 /** Maps a rule's id to an exercise about a similar rule. Showing the rule's code would give away that exercise. */
-const TWINS: Readonly<Record<string, string>> = {
+const RELATED_EXERCISES: Readonly<Record<string, string>> = {
   'raftstore/read-own-term': 'read',
 };
 
 /** Returns a key that groups related rules. Two rules have the same key if the code of one would reveal the other. */
 function topicOf(name: string): string {
   const rule = ruleById(name);
-  return TWINS[name] ?? (rule?.holds && rule.exercise?.name) ?? name;
+  return RELATED_EXERCISES[name] ?? (rule?.holds && rule.exercise?.name) ?? name;
 }
 
-const withRoute = ({ name, rule }: Exercise): Posed => ({
+const withRoute = ({ name, rule }: Exercise): PosedExercise => ({
   name,
   rule,
   route: { screen: 'rule', name },
 });
 
-const knownExercises = (): Posed[] => [
+const knownExercises = (): PosedExercise[] => [
   ...builtInExercises().map(withRoute),
   ...storedExercises.use.getState().entries.map(({ value }) => withRoute(value.exercise)),
   ...Object.entries(useRuleWork.getState()).flatMap(([name, { rule }]) =>
@@ -79,7 +83,7 @@ const knownExercises = (): Posed[] => [
   ),
 ];
 
-function isStarted({ name }: Posed): boolean {
+function isStarted({ name }: PosedExercise): boolean {
   const { text, tries } = workOn(name);
   return tries > 0 || text.trim() !== '';
 }
@@ -88,7 +92,7 @@ function isStarted({ name }: Posed): boolean {
  * Returns an unsolved exercise whose answer this rule's code would reveal, or null if there is none. An exercise counts
  * only if it is assigned, or if the student has started it.
  */
-export function unsolvedExercise(id: string): Posed | null {
+export function unsolvedExercise(id: string): PosedExercise | null {
   const posed = [
     ...useAssigned.getState().exercises,
     ...assignedInAnyTab(),

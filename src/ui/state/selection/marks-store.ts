@@ -13,7 +13,7 @@ interface Marks {
 export const useMarks = create<Marks>()(() => ({ lit: null, hues: {} }));
 
 /** Pointer handlers that highlight everything with this mark while the element is hovered. */
-export const lighting = (ref: string) => ({
+export const highlightOnHover = (ref: string) => ({
   onPointerEnter: () => useMarks.setState({ lit: ref }),
   onPointerLeave: () => useMarks.setState({ lit: null }),
 });

@@ -2,7 +2,7 @@
 
 import { create } from 'zustand';
 
-export interface Opening {
+export interface PaletteOptions {
   /** The initial text of the input. */
   readonly text: string;
   /** A console line or action that was chosen on another screen, and now runs on the workbench. */
@@ -10,7 +10,9 @@ export interface Opening {
 }
 
 /** `opened` is null while the palette is closed. */
-export const usePalette = create<{ readonly opened: Opening | null }>()(() => ({ opened: null }));
+export const usePalette = create<{ readonly opened: PaletteOptions | null }>()(() => ({
+  opened: null,
+}));
 
 export const openPalette = (text = ''): void => usePalette.setState({ opened: { text } });
 

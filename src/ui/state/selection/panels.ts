@@ -24,7 +24,7 @@ export interface Panels {
   readonly drawerHeight: number | null;
 }
 
-export const CALM: Panels = {
+export const DEFAULT_PANELS: Panels = {
   side: 'now',
   isSideHidden: false,
   hasColumns: false,
@@ -33,7 +33,7 @@ export const CALM: Panels = {
   drawerHeight: null,
 };
 
-export const usePanels = create<Panels>()(() => CALM);
+export const usePanels = create<Panels>()(() => DEFAULT_PANELS);
 
 /** A selected event has no details panel, because the headline describes it. */
 function covering({ selection, tool }: ViewerState, side: SideJob): Selection | null {

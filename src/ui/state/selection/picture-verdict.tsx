@@ -22,11 +22,11 @@ export const useHasVerdict = (): boolean => useContext(VerdictSlot) !== null;
 export function PictureVerdict({ verdict }: { readonly verdict: FigureVerdict | string }) {
   const slot = useContext(VerdictSlot);
   if (slot === null || slot.element === null) return null;
-  const said: FigureVerdict =
+  const formatted: FigureVerdict =
     typeof verdict === 'string' ? { parts: [{ text: verdict, tone: 'plain' }], hues: [] } : verdict;
-  const parts = said.parts.map((part) => ({ ...part, text: unbroken(part.text) }));
+  const parts = formatted.parts.map((part) => ({ ...part, text: unbroken(part.text) }));
   return createPortal(
-    <VerdictLine verdict={slot.isSecret ? null : { ...said, parts }} />,
+    <VerdictLine verdict={slot.isSecret ? null : { ...formatted, parts }} />,
     slot.element,
   );
 }

@@ -2,11 +2,11 @@
 
 import { create } from 'zustand';
 import type { Bytes } from '../../../base/bytes.ts';
-import type { StepWish } from '../../../projections/explanations/actions/offer.ts';
+import type { StepRequest } from '../../../projections/explanations/actions/offer.ts';
 import type { StepKind } from '../../../sim/mark.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 
-export interface Draft {
+export interface StepDraft {
   readonly client: NodeId;
   readonly does: Exclude<StepKind, 'commit' | 'rollback'>;
   /** For a write, the key is chosen before the value. */
@@ -15,15 +15,15 @@ export interface Draft {
 
 interface StepsState {
   /** Each client's options for its next transaction. If no mode is set, it reuses that of its last one. */
-  readonly ways: Readonly<Record<NodeId, StepWish['way']>>;
-  readonly draft: Draft | null;
+  readonly ways: Readonly<Record<NodeId, StepRequest['way']>>;
+  readonly draft: StepDraft | null;
   /** The client whose step the cluster is processing. */
   readonly sending: NodeId | null;
 }
 
 export const useSteps = create<StepsState>()(() => ({ ways: {}, draft: null, sending: null }));
 
-export const setDraft = (draft: Draft | null): void => useSteps.setState({ draft });
+export const setDraft = (draft: StepDraft | null): void => useSteps.setState({ draft });
 
-export const setWay = (client: NodeId, way: StepWish['way']): void =>
+export const setTxnOptions = (client: NodeId, way: StepRequest['way']): void =>
   useSteps.setState(({ ways }) => ({ ways: { ...ways, [client]: way } }));

@@ -1,7 +1,13 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { setStretch, useStretch, zoomBy } from './timeline-stretch.ts';
-import { episodeWindow, spanOf, timelineWindow, windowAround, zoomed } from './timeline-window.ts';
+import { setTimelineZoom, useTimelineZoom, zoomBy } from './timeline-zoom.ts';
+import {
+  focusWindow,
+  windowSpanOf,
+  timelineWindow,
+  windowAround,
+  zoomed,
+} from './timeline-window.ts';
 
 const SPAN = 16_000_000;
 const framing = { chosen: null, phone: false };
@@ -26,9 +32,9 @@ test('an episode keeps its place and its scale however long time runs, and now s
   fc.assert(
     fc.property(instant, fc.nat(90_000_000), instant, (from, length, later) => {
       const episode = { from, to: from + length };
-      const first = episodeWindow(episode, episode.to, framing);
-      const window = episodeWindow(episode, episode.to + later, framing);
-      expect([window.from, spanOf(window)]).toEqual([first.from, spanOf(first)]);
+      const first = focusWindow(episode, episode.to, framing);
+      const window = focusWindow(episode, episode.to + later, framing);
+      expect([window.from, windowSpanOf(window)]).toEqual([first.from, windowSpanOf(first)]);
       expect(window.from).toBeLessThanOrEqual(from);
       expect(window.squeezedFrom ?? window.to).toBeGreaterThan(episode.to);
       expect(window.to).toBeGreaterThan(episode.to + later);
@@ -55,7 +61,7 @@ test('it shows from two seconds to everything', () => {
 });
 
 test('zooming out while you view the past reaches back to the beginning', () => {
-  setStretch({ span: null, shown: SPAN, held: { from: 20_000_000, to: 36_000_000 } });
+  setTimelineZoom({ span: null, shown: SPAN, held: { from: 20_000_000, to: 36_000_000 } });
   for (let i = 0; i < 3; i++) zoomBy(-1, 30_000_000);
-  expect(useStretch.getState().held?.from).toBe(0);
+  expect(useTimelineZoom.getState().held?.from).toBe(0);
 });

@@ -10,7 +10,7 @@ export interface TimelineWindow {
 }
 
 /** An interval that the timeline keeps in view, such as a slow write and its cause. */
-export interface Episode {
+export interface FocusInterval {
   readonly from: Micros;
   readonly to: Micros;
 }
@@ -21,11 +21,11 @@ const FULL = 0.88;
 export const UNSQUEEZED = 0.86;
 
 /** The amount of time shown until the user zooms. */
-export const usualSpan = (width: number): Micros =>
+export const defaultSpan = (width: number): Micros =>
   (width >= 700 ? 12 : width >= 450 ? 8 : 6) * SECOND;
 
 /** The amount of time that the full width would show without compression. */
-export const spanOf = ({ from, to, squeezedFrom }: TimelineWindow): Micros =>
+export const windowSpanOf = ({ from, to, squeezedFrom }: TimelineWindow): Micros =>
   squeezedFrom === undefined ? to - from : Math.round((squeezedFrom - from) / UNSQUEEZED);
 
 /** The window starts at zero and later advances in steps, so that marks stay still most of the time. */
@@ -47,17 +47,17 @@ export interface Framing {
 }
 
 /** A window that keeps the focus interval in place, however long time runs. */
-export function episodeWindow(
-  episode: Episode,
+export function focusWindow(
+  focus: FocusInterval,
   now: Micros,
   { chosen, phone }: Framing,
 ): TimelineWindow {
   const frame = phone ? NARROW : WIDE;
-  const needed = (episode.to - episode.from) / (frame.to - frame.from);
+  const needed = (focus.to - focus.from) / (frame.to - frame.from);
   const span = chosen ?? Math.max(frame.closeUp, Math.ceil(needed / 250_000) * 250_000);
-  const wished = Math.max(episode.from - span * frame.from, episode.to - span * frame.to);
+  const ideal = Math.max(focus.from - span * frame.from, focus.to - span * frame.to);
   const step = span < WIDE.closeUp ? SECOND / 10 : SECOND / 4;
-  const from = Math.max(0, Math.floor(wished / step) * step);
+  const from = Math.max(0, Math.floor(ideal / step) * step);
   if (now <= from + span * 0.97) return { from, to: from + span };
   const squeezedFrom = from + Math.round(span * UNSQUEEZED);
   const rest = span * (1 - UNSQUEEZED);
@@ -68,7 +68,7 @@ export function episodeWindow(
 /** Moves a frozen window only if the viewed moment is outside it. */
 export function windowAround(at: Micros, held: TimelineWindow): TimelineWindow {
   if (at >= held.from && at <= held.to) return held;
-  const span = spanOf(held);
+  const span = windowSpanOf(held);
   const step = span / 8;
   const from = Math.max(0, Math.floor((at - span / 3) / step) * step);
   return { from, to: from + span };

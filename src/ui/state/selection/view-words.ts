@@ -14,7 +14,7 @@ const NOTHING: ViewWords = {};
 export const useViewWords = create<ViewWords>()(() => NOTHING);
 
 /** Shows this text in the headline while the calling component is mounted. */
-export function useSaying({ what, then }: ViewWords): void {
+export function useHeadline({ what, then }: ViewWords): void {
   useLayoutEffect(() => useViewWords.setState({ what, then }, true), [what, then]);
   useLayoutEffect(() => () => useViewWords.setState(NOTHING, true), []);
 }

@@ -5,8 +5,12 @@ import { create } from 'zustand';
 import type { Bytes } from '../../../base/bytes.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { PdCommand } from '../../../tikv/pd/command.ts';
-import { named, type DemoView, type ViewName } from '../../../projections/pictures/views/names.ts';
-import { readText, recall, remember } from '../../platform/memory.ts';
+import {
+  resolveView,
+  type DemoView,
+  type ViewName,
+} from '../../../projections/pictures/views/names.ts';
+import { readText, readLocal, writeLocal } from '../../platform/web-storage.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { blankWhenDetached } from './detached.ts';
 
@@ -18,7 +22,7 @@ export type Selection = Selectable & {
 };
 
 /** A raw key and a transactional key with the same name are different entities. */
-export interface KeyThing {
+export interface KeyEntity {
   readonly type: 'key';
   readonly key: Bytes;
   /** If this is not set, the key is transactional. */
@@ -29,7 +33,7 @@ type Selectable =
   | { readonly type: 'node'; readonly node: NodeId }
   | { readonly type: 'message'; readonly id: string }
   | { readonly type: 'entry'; readonly index: number }
-  | KeyThing
+  | KeyEntity
   /** By its start timestamp. */
   | { readonly type: 'transaction'; readonly startTs: number }
   /** A client that may die at any step of a transfer. */
@@ -58,38 +62,38 @@ export type Tool =
   | 'retire';
 
 /** An entity that has actions. */
-export type Target =
+export type Entity =
   | { readonly type: 'region'; readonly region: RegionId }
   | { readonly type: 'transaction'; readonly startTs: number }
   /** `region`: its replica of this Region is meant; else the Region in focus. */
   | { readonly type: 'node'; readonly node: NodeId; readonly region?: RegionId }
   | { readonly type: 'link'; readonly from: NodeId; readonly to: NodeId; readonly both: boolean }
   | { readonly type: 'message'; readonly id: string }
-  | KeyThing;
+  | KeyEntity;
 
 /** A menu or a link's settings, opened at a point in the window. */
-export interface Opened {
+export interface OpenPopup {
   readonly what: 'menu' | 'link';
-  readonly target: Target;
+  readonly target: Entity;
   /** Without a point, the popup opens beside its entity. */
   readonly at?: { readonly x: number; readonly y: number };
 }
 
 /** The store and key that the `inside` view should show. */
-export interface InsideWanted {
+export interface InsideRequest {
   readonly store?: NodeId;
   /** The view opens the first row of this encoded key. */
   readonly key?: Bytes | undefined;
 }
 
 /** The read that the “Rows on disk” view should show. By default it keeps its key and reads at the newest timestamp. */
-export interface ReadWanted {
+export interface ReadRequest {
   readonly key?: Bytes | undefined;
   readonly timestamp?: number;
 }
 
 /** The last console line and its result. */
-export interface SaidLine {
+export interface ConsoleResult {
   readonly line: string;
   readonly answer: string;
   readonly refused: boolean;
@@ -104,9 +108,9 @@ export interface ViewerState {
   readonly region: RegionId | null;
   /** If null, the stage shows a program's calls, the only Region, or else the whole cluster. */
   readonly view: ViewName | null;
-  readonly inside: InsideWanted | null;
+  readonly inside: InsideRequest | null;
   /** The “Rows on disk” view clears this once it has shown the read. */
-  readonly read: ReadWanted | null;
+  readonly read: ReadRequest | null;
   /** The name by which a demo requested the view. It applies until another view is chosen. */
   readonly demoView: DemoView | null;
   /** Transactional keys that stay in the picture, and are added up as accounts. */
@@ -123,7 +127,7 @@ export interface ViewerState {
   readonly toolKept: boolean;
   /** The first end of the link that the tool will act on. The next node clicked is the other end. */
   readonly toolEnd: NodeId | null;
-  readonly opened: Opened | null;
+  readonly opened: OpenPopup | null;
   /** Whether the timeline is open beside a lesson or the first screen. */
   readonly timelineOpen: boolean;
   /** The panel beside a lesson or the first screen. The workbench has its panels in `panels.ts`. */
@@ -131,15 +135,15 @@ export interface ViewerState {
   /** The unsafe recovery awaiting confirmation, or null while that screen is closed. */
   readonly recovery: Extract<PdCommand, { type: 'remove-failed-stores' }> | null;
   readonly recoveryStagesOpen: boolean;
-  readonly said: SaidLine | null;
+  readonly said: ConsoleResult | null;
   /** An internal error thrown outside React, which the page reports instead of freezing. */
   readonly failure: string | null;
 }
 
 function firstTheme(): ViewerState['theme'] {
   // The first release stored the bare word under `theme`.
-  const kept = recall('localStorage', 'look')?.['theme'] ?? readText('localStorage', 'theme');
-  if (kept === 'light' || kept === 'dark') return kept;
+  const stored = readLocal('localStorage', 'look')?.['theme'] ?? readText('localStorage', 'theme');
+  if (stored === 'light' || stored === 'dark') return stored;
   // Tests in Node have no media queries.
   const isDark = 'matchMedia' in globalThis && matchMedia('(prefers-color-scheme: dark)').matches;
   return isDark ? 'dark' : 'light';
@@ -174,7 +178,7 @@ export const useViewer = blankWhenDetached(viewerStore, {
 });
 
 export const demoViewOf = ({ view, demoView }: ViewerState): DemoView | null =>
-  named(demoView).view === view ? demoView : null;
+  resolveView(demoView).view === view ? demoView : null;
 
 /** Merges a partial update into the state. */
 export const setViewer = useViewer.setState;
@@ -193,7 +197,7 @@ export function reportFailure(error: unknown): void {
 }
 
 export function setTheme(theme: ViewerState['theme']): void {
-  remember('localStorage', 'look', { theme });
+  writeLocal('localStorage', 'look', { theme });
   setViewer({ theme });
 }
 

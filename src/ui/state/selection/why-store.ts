@@ -5,11 +5,11 @@ import type { WhyAnswer } from '../../../projections/explanations/why/why.ts';
 import type { Selection } from './viewer-store.ts';
 
 /** A subject for Why. Traffic is listed separately, because it is not a selectable entity. */
-export type WhyAbout = Selection | { readonly type: 'traffic'; readonly via?: undefined };
+export type WhyTarget = Selection | { readonly type: 'traffic'; readonly via?: undefined };
 
 export interface OpenWhy {
   /** The subject of the question. It is stored here because opening Why clears the selection. */
-  readonly about: WhyAbout;
+  readonly about: WhyTarget;
   readonly answer: WhyAnswer;
   /** Whether opening Why paused time, which then resumes when it closes. */
   readonly wasPlaying: boolean;

@@ -6,16 +6,16 @@ import { equalPlain } from '../../../base/plain.ts';
 import { languageNow } from '../../../language/translate.ts';
 import type { BrokenInvariant } from '../../../projections/explanations/events/activity-words.ts';
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
-import type { Told } from '../../../projections/explanations/narrator/told.ts';
+import type { Narration } from '../../../projections/explanations/narrator/narration.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { fetchLater } from '../../components/later.ts';
+import { lazyModule } from '../../components/lazy-component.ts';
 import { useModel } from '../cluster/live.ts';
 import { useScene, type SceneState } from '../lesson/scene-store.ts';
 
 const useCode = create(() => ({ withTraffic: narrate }));
 
-export const loadTraffic = fetchLater(async () => {
+export const loadTraffic = lazyModule(async () => {
   const { narrateTraffic } = await import('../../../projections/explanations/narrator/traffic.ts');
   useCode.setState({ withTraffic: narrateTraffic });
 });
@@ -23,30 +23,34 @@ export const loadTraffic = fetchLater(async () => {
 const hasTraffic = (world: World): boolean => world.traffic.lastLoad !== null;
 
 /** In a challenge, finding the bottleneck is the learner's task. */
-const speakerIn = ({ scene }: SceneState): typeof narrate =>
+const narratorFor = ({ scene }: SceneState): typeof narrate =>
   scene?.challenge ? narrate : useCode.getState().withTraffic;
 
 /** Loads the traffic narration when it is needed. Callers of `narration` must use the result as a dependency. */
-export function useSpeaker(): unknown {
+export function useNarratorVersion(): unknown {
   const isNeeded = useModel(hasTraffic);
   useLayoutEffect(() => void (isNeeded && loadTraffic()), [isNeeded]);
   useCode();
-  return useScene(speakerIn);
+  return useScene(narratorFor);
 }
 
-const kept = new WeakMap<
+const cache = new WeakMap<
   World,
-  { asked: unknown; language: unknown; speaker: unknown; told: Told }
+  { asked: unknown; language: unknown; speaker: unknown; narration: Narration }
 >();
 
-export function narration(world: World, at: Micros, broken: readonly BrokenInvariant[] = []): Told {
-  const asked = [world.records, at, broken];
+export function narration(
+  world: World,
+  at: Micros,
+  broken: readonly BrokenInvariant[] = [],
+): Narration {
+  const inputs = [world.records, at, broken];
   const language = languageNow();
-  const speaker = speakerIn(useScene.getState());
-  const last = kept.get(world);
-  if (last?.language === language && last.speaker === speaker && equalPlain(last.asked, asked))
-    return last.told;
-  const told = speaker(world, at, broken);
-  kept.set(world, { asked, language, speaker, told });
-  return told;
+  const speaker = narratorFor(useScene.getState());
+  const last = cache.get(world);
+  if (last?.language === language && last.speaker === speaker && equalPlain(last.asked, inputs))
+    return last.narration;
+  const result = speaker(world, at, broken);
+  cache.set(world, { asked: inputs, language, speaker, narration: result });
+  return result;
 }

@@ -5,19 +5,19 @@ import { REAL_SPEED } from '../../../browser/protocol/pace.ts';
 import type {
   Session,
   SessionState,
-  TrafficWish,
+  TrafficRequest,
 } from '../../../browser/protocol/session-types.ts';
 import { pageSearch } from '../../navigation/navigate.ts';
 import { whenRunning } from '../cluster/live.ts';
 import { useScene } from '../lesson/scene-store.ts';
 import { SPEEDS } from '../selection/speed.ts';
-import { readText, recall, remember, writeText } from '../../platform/memory.ts';
+import { readText, readLocal, writeLocal, writeText } from '../../platform/web-storage.ts';
 import { setViewer, useViewer, type ViewerState } from '../selection/viewer-store.ts';
 
 type Pace = Pick<SessionState, 'speed' | 'autoPace'>;
 
-function recalledPace(key: string, usual: Pace): Pace {
-  const { speed, autoPace } = recall('sessionStorage', key) ?? {};
+function storedPace(key: string, usual: Pace): Pace {
+  const { speed, autoPace } = readLocal('sessionStorage', key) ?? {};
   return {
     speed: SPEEDS.find((each) => each === speed) ?? usual.speed,
     autoPace: typeof autoPace === 'boolean' ? autoPace : usual.autoPace,
@@ -29,12 +29,12 @@ function recalledPace(key: string, usual: Pace): Pace {
  * time, including those from a Traffic link, have a separate speed setting, because rates are meant to be watched in real
  * time.
  */
-export function keepClock(session: Session): void {
+export function persistClock(session: Session): void {
   const paces = {
-    clock: recalledPace('clock', session.state()),
-    'traffic-clock': recalledPace('traffic-clock', { speed: REAL_SPEED, autoPace: false }),
+    clock: storedPace('clock', session.state()),
+    'traffic-clock': storedPace('traffic-clock', { speed: REAL_SPEED, autoPace: false }),
   };
-  if (recall('sessionStorage', 'clock')?.['playing'] === false) session.stop();
+  if (readLocal('sessionStorage', 'clock')?.['playing'] === false) session.stop();
   let inUse: keyof typeof paces | null = null;
   let noted = session.state();
   const follow = (): void => {
@@ -50,7 +50,7 @@ export function keepClock(session: Session): void {
     noted = session.state();
     paces[key] = { speed, autoPace };
     for (const [name, pace] of Object.entries(paces))
-      remember('sessionStorage', name, { playing, ...pace });
+      writeLocal('sessionStorage', name, { playing, ...pace });
   };
   session.subscribe(follow);
   follow();
@@ -58,7 +58,7 @@ export function keepClock(session: Session): void {
 
 export const noteTraffic = (id: string): void => void writeText('sessionStorage', 'traffic', id);
 
-export function trafficWish(): TrafficWish {
+export function trafficOptions(): TrafficRequest {
   const seed = /[?&]seed=(\d{1,10})(&|$)/.exec(pageSearch())?.[1];
   return {
     seed: seed === undefined ? null : Number(seed) % 2 ** 32,
@@ -67,27 +67,31 @@ export function trafficWish(): TrafficWish {
 }
 
 /** Restores the view and Region from before the reload once the cluster is running, and saves each later choice. */
-export function keepView(session: Session): void {
+export function persistView(session: Session): void {
   whenRunning(session, () => {
     const { cluster } = session.state();
     if (cluster !== null) setViewer(read(cluster.id));
     useViewer.subscribe(({ view, region }, before) => {
       if (useScene.getState().live !== null) return;
       if (view !== before.view || region !== before.region)
-        remember('sessionStorage', 'view', { cluster: session.state().cluster?.id, view, region });
+        writeLocal('sessionStorage', 'view', {
+          cluster: session.state().cluster?.id,
+          view,
+          region,
+        });
     });
   });
 }
 
 /** The URL names the view, but uses `keys` for both of these. */
-const KEPT_VIEWS = ['map', 'client-map'] as const;
+const STORED_VIEWS = ['map', 'client-map'] as const;
 
 function read(cluster: string): Partial<ViewerState> {
-  const kept = recall('sessionStorage', 'view');
-  if (kept?.['cluster'] !== cluster) return {};
-  const { view, region } = kept;
+  const stored = readLocal('sessionStorage', 'view');
+  if (stored?.['cluster'] !== cluster) return {};
+  const { view, region } = stored;
   return {
-    view: KEPT_VIEWS.find((each) => each === view) ?? null,
+    view: STORED_VIEWS.find((each) => each === view) ?? null,
     region: typeof region === 'number' ? region : null,
   };
 }

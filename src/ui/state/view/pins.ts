@@ -3,7 +3,7 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
-import { recall, remember } from '../../platform/memory.ts';
+import { readLocal, writeLocal } from '../../platform/web-storage.ts';
 import { setViewer, useViewer, type ViewerState } from '../selection/viewer-store.ts';
 
 /** The picture has no room for more pins than this. */
@@ -24,14 +24,14 @@ export function withoutPin(key: Bytes): Partial<ViewerState> {
 }
 
 /** Restores a cluster's pins when it is opened, and saves them whenever they change. */
-export function keepPins(session: Session): void {
+export function persistPins(session: Session): void {
   let cluster: string | null = null;
   const follow = () => {
     const id = session.state().cluster?.id ?? null;
     if (id === cluster || id === null) return;
     cluster = id;
-    const kept = recall('sessionStorage', `pins.${id}`)?.['keys'];
-    const keys = Array.isArray(kept) ? kept.filter((key) => typeof key === 'string') : [];
+    const stored = readLocal('sessionStorage', `pins.${id}`)?.['keys'];
+    const keys = Array.isArray(stored) ? stored.filter((key) => typeof key === 'string') : [];
     setViewer({ pinned: [], draft: null });
     if (keys.length > 0) setViewer(withPins(...keys));
   };
@@ -39,6 +39,6 @@ export function keepPins(session: Session): void {
   session.subscribe(follow);
   useViewer.subscribe(({ pinned }, before) => {
     if (pinned !== before.pinned && cluster !== null)
-      remember('sessionStorage', `pins.${cluster}`, { keys: pinned });
+      writeLocal('sessionStorage', `pins.${cluster}`, { keys: pinned });
   });
 }

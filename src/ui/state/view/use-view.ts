@@ -4,20 +4,20 @@
 import { useMemo } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
-import { hasManyRegions } from '../../../projections/topics/cluster/questions.ts';
+import { hasManyRegions } from '../../../projections/topics/cluster/selectors.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import {
   familyOf,
-  named,
+  resolveView,
   replacesCluster,
-  rowOf,
+  viewRowOf,
   type Picture,
   type ViewName,
 } from '../../../projections/pictures/views/names.ts';
 import { routeNow, useRoute } from '../../navigation/navigate.ts';
 import { pictureShown, useScene } from '../lesson/scene-store.ts';
 import { type Live, usePacedModel, useShown } from '../cluster/live.ts';
-import { regionShown } from '../cluster/readings.ts';
+import { regionShown } from '../cluster/world-queries.ts';
 import { demoViewOf, useViewer } from '../selection/viewer-store.ts';
 import { hasCalls, useHasCalls } from '../cluster/program.ts';
 import { needsColumns, useNeedsColumns } from './regions-shown.ts';
@@ -43,7 +43,7 @@ function pinsOf(
   picture: Picture | null,
 ): readonly Bytes[] {
   if (scene === null) return pinned;
-  return named(picture).pins === 'given' ? scene.cluster.accounts.map(bytesOf) : NONE;
+  return resolveView(picture).pins === 'given' ? scene.cluster.accounts.map(bytesOf) : NONE;
 }
 
 /** Returns the bank's accounts: the keys that the user has pinned, or the scene's accounts while a scene is open. */
@@ -74,16 +74,16 @@ interface ViewFacts {
 
 function viewOf(facts: ViewFacts): ViewName {
   const { chosen, isDemo, scene, picture, tools, many, calls, isBank } = facts;
-  const { view: own, isWhole, isPlain, topic } = named(picture);
+  const { view: own, isWhole, isPlain, topic } = resolveView(picture);
   // Decide whether the user's choice of view yields to the lesson's figure. A view of the cluster does, so that zooming
   // in on a Region in one step does not hide the next step's figure.
-  const yields = chosen === null || (!isDemo && !isApart(chosen));
+  const yields = chosen === null || (!isDemo && !isNonClusterView(chosen));
   // When the workbench opens beside a lesson, the cluster normally replaces the lesson's picture. A picture of keys is
   // the exception, because the workbench can show it in its Keys tab.
   const keepsOwn =
     familyOf(own) === 'keys' ? chosen === null || (!tools && !isDemo) : yields && !tools;
   if (replacesCluster(own) && keepsOwn) return own;
-  if (chosen !== null && (calls || !rowOf(chosen).needsProgram)) return chosen;
+  if (chosen !== null && (calls || !viewRowOf(chosen).needsProgram)) return chosen;
   const isAboutCalls =
     scene === null ? calls && !isBank : own === 'calls' && scene.challenge === null;
   if (isAboutCalls) return 'calls';
@@ -125,12 +125,12 @@ export const viewNow = (live: Live): ViewName => viewOf(factsNow(live));
  */
 export function openedByClusterTab(live: Live): ViewName | null {
   const facts = { ...factsNow(live), chosen: null };
-  if (!isApart(viewOf(facts))) return null;
+  if (!isNonClusterView(viewOf(facts))) return null;
   return facts.many ? 'weave' : 'ring';
 }
 
 /** Whether the view shows something other than the cluster's replicas. Such a view never shows the bank accounts. */
-export const isApart = (view: ViewName | null): boolean => familyOf(view) !== 'cluster';
+export const isNonClusterView = (view: ViewName | null): boolean => familyOf(view) !== 'cluster';
 
 /** Returns the view that a tab selects. In a lesson about keys, the Keys tab returns to the lesson's own picture. */
 export const openedByTab = (view: ViewName): ViewName | null =>
@@ -146,6 +146,6 @@ export function useOfAllRegions(): boolean {
 /** Like `usePins`, but empty if the user has chosen a view other than the cluster. Those views do not use pins. */
 export function usePinned(): readonly Bytes[] {
   const pinned = usePins();
-  const apart = useViewer((viewer) => isApart(viewer.view));
+  const apart = useViewer((viewer) => isNonClusterView(viewer.view));
   return apart ? NONE : pinned;
 }

@@ -14,8 +14,14 @@ import { Button } from '../../components/button.tsx';
 import { Waterfall } from '../../drawing/waterfall.tsx';
 import { useLive, useSessionState } from '../../state/cluster/live.ts';
 import { WaterfallPlayhead } from '../controls/waterfall-playhead.tsx';
-import { domainAround, OTHERS, othersSpan, spanOf, type CallSpan } from './call-spans.ts';
-import { choose, isBusyAt, notableCall, useCallLog, useChosen } from './program-store.ts';
+import { domainAround, OTHERS, othersSpan, callSpanOf, type CallSpan } from './call-spans.ts';
+import {
+  selectCallRow,
+  isBusyAt,
+  notableCall,
+  useCallLog,
+  useCallSelection,
+} from './program-store.ts';
 
 /** The number of calls shown at a time. Fewer are shown while calls arrive quickly. */
 const PAGE = 80;
@@ -29,7 +35,7 @@ const NO_FILTER: CallFilter = { key: '', slow: false, errors: false };
 export const CallList = memo(function CallList({ phone }: { readonly phone: boolean }) {
   const live = useLive();
   const log = useCallLog();
-  const { chosen } = useChosen();
+  const { chosen } = useCallSelection();
   const [filter, setFilter] = useState(NO_FILTER);
   /** The last item listed, once the user has paged back or is hovering over a fast-moving list. */
   const [last, setLast] = useState<{ item: CallItem; isPointed: boolean } | null>(null);
@@ -45,17 +51,17 @@ export const CallList = memo(function CallList({ phone }: { readonly phone: bool
   const newest = items.findLast((item) => item.type === 'call') ?? null;
   const focus = chosen?.call ?? (isBusy ? null : notableCall(log, now));
   const source = { world: live.source.live, now, kept: live.session.kept() };
-  const spans = items.map((item) => spanOf(item, source));
+  const spans = items.map((item) => callSpanOf(item, source));
   if (to === matching.length && matching === log.items && log.others.length > 0)
     spans.push(othersSpan(log.others, source));
   const timed = focus !== null && items.includes(focus) ? focus : newest;
   const page = (item: CallItem | undefined) => setLast(item ? { item, isPointed: false } : null);
-  const holdStill = () => {
+  const freezeList = () => {
     const item = items.at(-1);
     if (isBusy && last === null && item !== undefined) setLast({ item, isPointed: true });
   };
   const select = ({ call, request, at }: CallSpan, row: string) => {
-    if (row !== OTHERS) choose(live, { call, request, row }, at);
+    if (row !== OTHERS) selectCallRow(live, { call, request, row }, at);
   };
   const startsUnfolded = ({ call, request }: CallSpan) =>
     call !== null &&
@@ -85,11 +91,11 @@ export const CallList = memo(function CallList({ phone }: { readonly phone: bool
           className="calls-rows"
           ref={box}
           onScrollCapture={onScroll}
-          onPointerEnter={holdStill}
+          onPointerEnter={freezeList}
           onPointerLeave={({ pointerType }) =>
             pointerType === 'mouse' && last?.isPointed === true && setLast(null)
           }
-          onFocus={holdStill}
+          onFocus={freezeList}
         >
           <Waterfall
             label={t('Calls and requests')}
@@ -181,9 +187,9 @@ const Filters = ({ log, filter, onChange }: FiltersProps) => (
   </div>
 );
 
-const answerOf = ({ answer, fate }: CallSpan): ReactNode =>
+const answerOf = ({ answer, status }: CallSpan): ReactNode =>
   answer !== undefined && (
-    <span className="calls-answer" data-fate={fate}>
+    <span className="calls-answer" data-result={status}>
       {answer}
     </span>
   );

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { CallLog } from '../../../projections/topics/programs/program-calls.ts';
 import { OutsideProgram } from '../../../testing/harness/drivers/outside-program.ts';
-import { spanOf } from './call-spans.ts';
+import { callSpanOf } from './call-spans.ts';
 
 test('a call opens to its requests, and a request to Raft and the disks while its records are kept', async () => {
   const program = await OutsideProgram.start();
@@ -13,10 +13,10 @@ test('a call opens to its requests, and a request to Raft and the disks while it
   for (const record of records) log.take(record);
   const source = { world: lab.world, now: lab.conductor.now, kept: records };
 
-  const forgotten = spanOf(log.items[0]!, { ...source, kept: records.slice(-1) });
+  const forgotten = callSpanOf(log.items[0]!, { ...source, kept: records.slice(-1) });
   expect(forgotten.children.map(({ hasChildren }) => hasChildren)).toEqual([false, false]);
 
-  const call = spanOf(log.items[0]!, source);
+  const call = callSpanOf(log.items[0]!, source);
   const rows = [call, ...call.children].map((span) => [span.kind, span.label, span.answer]);
   expect(rows).toEqual([
     ['operation', 'put a = 1', 'written'],

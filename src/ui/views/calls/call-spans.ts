@@ -3,9 +3,9 @@
 import { perLanguage, t } from '../../../language/translate.ts';
 import { atNow, recordsOf } from '../../../projections/topics/journal/search.ts';
 import {
-  fateOfCall,
-  tookOf,
-  type Call,
+  callStatusOf,
+  callDuration,
+  type ApiCall,
   type CallItem,
   type CallNote,
   type CallRequest,
@@ -19,9 +19,9 @@ import {
 } from '../../../projections/topics/programs/program-words.ts';
 import { requestKind, requestSteps } from '../../../projections/topics/programs/request-steps.ts';
 import { purposeOf } from '../../../projections/topics/programs/rpc-purposes.ts';
-import { fateOf, type Fate } from '../../../projections/topics/programs/wire.ts';
+import { requestStatusOf, type RequestStatus } from '../../../projections/topics/programs/wire.ts';
 import { commas, nodeName } from '../../../projections/state/format.ts';
-import type { Exchange } from '../../../projections/state/program.ts';
+import type { ProgramRpc } from '../../../projections/state/program.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { TraceSpan } from '../../../projections/topics/trace/trace.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -30,10 +30,10 @@ import type { Domain, DrawnSpan } from '../../drawing/waterfall.tsx';
 
 /** A call, a request, a step of a request, or a note. */
 export interface CallSpan extends DrawnSpan<CallSpan> {
-  readonly call: Call | null;
+  readonly call: ApiCall | null;
   readonly request: CallRequest | null;
   readonly answer?: string;
-  readonly fate?: Fate;
+  readonly status?: RequestStatus;
   /** The moment to show, if it is not the request's. */
   readonly at?: Micros;
 }
@@ -55,22 +55,22 @@ const BLANK = {
   request: null,
 } as const;
 
-export function spanOf(item: CallItem, source: SpanSource): CallSpan {
+export function callSpanOf(item: CallItem, source: SpanSource): CallSpan {
   if (item.type === 'note') return noteSpan(item, source.world);
   const id = `${item.id}`;
-  const fate = fateOfCall(item);
+  const outcome = callStatusOf(item);
   return {
     ...BLANK,
     id,
-    kind: fate === 'error' || fate === 'retry' ? 'failed' : 'operation',
+    kind: outcome === 'error' || outcome === 'retry' ? 'failed' : 'operation',
     label: `${item.name} ${callSubject(item)}`,
     from: item.at,
-    to: item.at + tookOf(item, source.now),
-    isOpen: fate === 'open',
+    to: item.at + callDuration(item, source.now),
+    isOpen: outcome === 'open',
     children: item.requests.map((request) => requestSpan(id, item, request, source)),
     call: item,
     answer: callAnswer(source.world, item),
-    fate,
+    status: outcome,
   };
 }
 
@@ -103,14 +103,14 @@ export function othersSpan(others: readonly CallRequest[], source: SpanSource): 
 
 function requestSpan(
   parent: string,
-  call: Call | null,
+  call: ApiCall | null,
   request: CallRequest,
   source: SpanSource,
 ): CallSpan {
   const { world, now, kept } = source;
   const { exchange } = request;
   const { op, rpc, to, sentAt, endedAt } = exchange;
-  const fate = fateOf(exchange);
+  const outcome = requestStatusOf(exchange);
   const stepOf = (step: TraceSpan): CallSpan => ({
     ...step,
     children: step.children.map(stepOf),
@@ -120,7 +120,7 @@ function requestSpan(
   });
   return {
     id: `${parent} ${op}`,
-    kind: fate === 'error' || fate === 'retry' ? 'failed' : requestKind(exchange),
+    kind: outcome === 'error' || outcome === 'retry' ? 'failed' : requestKind(exchange),
     label: `${rpc} ${requestSubject(request)}`,
     where: nodeName(to),
     hint: purposeOf(exchange) ?? undefined,
@@ -136,14 +136,14 @@ function requestSpan(
     call,
     request,
     answer: requestAnswer(world, call, request),
-    fate,
+    status: outcome,
   };
 }
 
-const traced = perLanguage(() => new WeakMap<Exchange, readonly TraceSpan[]>());
+const traced = perLanguage(() => new WeakMap<ProgramRpc, readonly TraceSpan[]>());
 
 /** The list is drawn several times a second, so a request that has ended is traced only once. */
-function stepsOf(exchange: Exchange, { world, now, kept }: SpanSource): readonly TraceSpan[] {
+function stepsOf(exchange: ProgramRpc, { world, now, kept }: SpanSource): readonly TraceSpan[] {
   const steps =
     traced().get(exchange) ??
     requestSteps(atNow({ world, now, records: recordsOf(kept) }), exchange);
@@ -156,17 +156,21 @@ const SPARSEST = 3;
 const NEIGHBORS = 8;
 
 /** The time range around one call. A program may be idle for minutes between calls that take milliseconds. */
-export function domainAround(items: readonly CallItem[], focus: Call | null, now: Micros): Domain {
+export function domainAround(
+  items: readonly CallItem[],
+  focus: ApiCall | null,
+  now: Micros,
+): Domain {
   if (focus === null) return [0, now];
   const calls = items.filter((item) => item.type === 'call');
   const place = calls.indexOf(focus);
-  let busy = Math.max(tookOf(focus, now), 1000);
+  let busy = Math.max(callDuration(focus, now), 1000);
   let from = focus.at;
   let to = focus.at + busy;
   for (let step = 1; step <= NEIGHBORS; step++)
     for (const call of [calls[place - step], calls[place + step]]) {
       if (call === undefined) continue;
-      const took = tookOf(call, now);
+      const took = callDuration(call, now);
       const wider = [Math.min(from, call.at), Math.max(to, call.at + took)] as const;
       if (wider[1] - wider[0] > SPARSEST * (busy + took)) continue;
       [from, to] = wider;

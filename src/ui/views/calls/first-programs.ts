@@ -42,4 +42,4 @@ func must(err error) {
 `,
 } as const;
 
-export type Language = keyof typeof FIRST_PROGRAMS;
+export type ProgrammingLanguage = keyof typeof FIRST_PROGRAMS;

@@ -8,16 +8,16 @@ import {
   hasManyRegions,
   leaderOf,
   termSpans,
-} from '../../../projections/topics/cluster/questions.ts';
+} from '../../../projections/topics/cluster/selectors.ts';
 import { programWork } from '../../../projections/pictures/cluster/client-card.ts';
 import type { ClientCard, Tone } from '../../../projections/pictures/cluster/parts.ts';
 import { storeRemark } from '../../../projections/pictures/cluster/remarks.ts';
-import { stepOf } from '../../../projections/pictures/cluster/txn-work.ts';
+import { clientStep } from '../../../projections/pictures/cluster/txn-work.ts';
 import { requestKind } from '../../../projections/topics/programs/request-steps.ts';
-import { answerWords, subjectOf } from '../../../projections/topics/programs/wire-words.ts';
-import { fateOf, regionAsked } from '../../../projections/topics/programs/wire.ts';
+import { responseWords, subjectOf } from '../../../projections/topics/programs/wire-words.ts';
+import { requestStatusOf, requestRegion } from '../../../projections/topics/programs/wire.ts';
 import { duration, nodeName } from '../../../projections/state/format.ts';
-import type { Exchange } from '../../../projections/state/program.ts';
+import type { ProgramRpc } from '../../../projections/state/program.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { SpanKind } from '../../../projections/topics/trace/trace.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -27,24 +27,28 @@ import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 import { FittedPicture } from '../cluster/fitted-picture.tsx';
 import type { Arrow } from '../cluster/layout/lines.ts';
 import type { Tags } from '../cluster/parts/tags.tsx';
-import { useChosen, type Chosen } from './program-store.ts';
+import { useCallSelection, type CallSelection } from './program-store.ts';
 
 /** A response stays visible for this long after it arrives. */
 const ANSWER_STAYS: Micros = 100_000;
 /** An election is labeled as recent for this long. */
-const NEWS: Micros = 5_000_000;
+const RECENT_ELECTION: Micros = 5_000_000;
 
 /** The selected request that is in flight at this moment, or else the program's newest request. */
-function requestAt(world: World, now: Micros, chosen: Chosen | null): Exchange | undefined {
-  const isUnderWay = ({ sentAt, endedAt }: Exchange) =>
+function requestAt(
+  world: World,
+  now: Micros,
+  chosen: CallSelection | null,
+): ProgramRpc | undefined {
+  const isUnderWay = ({ sentAt, endedAt }: ProgramRpc) =>
     sentAt <= now && now < (endedAt ?? Infinity);
   const asked = [chosen?.request ?? [], chosen?.call?.requests.toReversed() ?? []].flat();
   return asked.map(({ exchange }) => exchange).find(isUnderWay) ?? world.program?.newest;
 }
 
-function pictureModel(world: World, now: Micros, shown: RegionId, chosen: Chosen | null) {
+function pictureModel(world: World, now: Micros, shown: RegionId, chosen: CallSelection | null) {
   const exchange = requestAt(world, now, chosen);
-  const asked = exchange === undefined ? null : regionAsked(exchange);
+  const asked = exchange === undefined ? null : requestRegion(exchange);
   // Under load the newest request changes every frame, so only a selected request determines the Region.
   const region = chosen !== null && asked !== null && asked in world.regions ? asked : shown;
   const isOpen = exchange !== undefined && now < (exchange.endedAt ?? Infinity);
@@ -67,10 +71,10 @@ function pictureModel(world: World, now: Micros, shown: RegionId, chosen: Chosen
 /** Hides the response of a request from the list at moments before it arrived. */
 const UNANSWERED = { endedAt: null, answer: null, silence: null } as const;
 
-function programCard(world: World, exchange: Exchange | undefined): ClientCard {
+function programCard(world: World, exchange: ProgramRpc | undefined): ClientCard {
   const node = world.program?.client ?? world.cluster.program?.client ?? '';
   const status = world.nodes[node]?.status ?? 'up';
-  const steps = [stepOf(t('no request yet'), 'to-do')];
+  const steps = [clientStep(t('no request yet'), 'to-do')];
   const idle = { doing: '', steps, startTs: null, waits: [], keys: [] };
   return {
     ...(exchange === undefined
@@ -93,7 +97,7 @@ const TONES: Readonly<Partial<Record<SpanKind, Tone>>> = {
 };
 
 /** The arrow shows the request until the response is on its way back. */
-function arrowsOf(world: World, now: Micros, client: NodeId, exchange: Exchange): Arrow[] {
+function arrowsOf(world: World, now: Micros, client: NodeId, exchange: ProgramRpc): Arrow[] {
   const { to, rpc, answer } = exchange;
   const endedAt = exchange.endedAt ?? Infinity;
   const tone = TONES[requestKind(exchange)] ?? 'plain';
@@ -105,11 +109,13 @@ function arrowsOf(world: World, now: Micros, client: NodeId, exchange: Exchange)
     return [{ from: client, to, words: words.trim(), tone }];
   }
   if (answer === null || now > endedAt + ANSWER_STAYS) return [];
-  const words = clippedToLetters(answerWords(world, exchange), 32);
-  return [{ from: to, to: client, words, tone: fateOf(exchange) === 'ok' ? tone : 'fault' }];
+  const words = clippedToLetters(responseWords(world, exchange), 32);
+  return [
+    { from: to, to: client, words, tone: requestStatusOf(exchange) === 'ok' ? tone : 'fault' },
+  ];
 }
 
-function verdictOf(world: World, exchange: Exchange | undefined, isOpen: boolean): string {
+function verdictOf(world: World, exchange: ProgramRpc | undefined, isOpen: boolean): string {
   if (exchange === undefined) return t('Your program has sent no request yet.');
   const { rpc } = exchange;
   const node = nodeName(exchange.to);
@@ -119,7 +125,7 @@ function verdictOf(world: World, exchange: Exchange | undefined, isOpen: boolean
     : t('{node} answered {rpc} with “{answer}”.', {
         node,
         rpc,
-        answer: answerWords(world, exchange),
+        answer: responseWords(world, exchange),
       });
 }
 
@@ -129,7 +135,7 @@ function leaderTags(world: World, now: Micros, region: RegionId): Tags {
   const age = now - (termSpans(world, region).at(-1)?.leaderFrom ?? -Infinity);
   const words = paragraph([
     hasManyRegions(world) ? t('Region {region}.', { region }) : null,
-    age < NEWS ? t('Elected {time} ago.', { time: duration(age) }) : null,
+    age < RECENT_ELECTION ? t('Elected {time} ago.', { time: duration(age) }) : null,
   ]);
   return leader === null || words === '' || storeRemark(world, leader.store) !== null
     ? {}
@@ -137,14 +143,14 @@ function leaderTags(world: World, now: Micros, region: RegionId): Tags {
 }
 
 export function ProgramPicture(): ReactNode {
-  const { chosen } = useChosen();
+  const { chosen } = useCallSelection();
   const { playing, playground } = useSessionState();
   const isPast = useIsPast();
   const isInScene = useInScene();
   // At real speed a message is gone before the next frame.
-  const flies = playground?.link === 'following' && !playground.paused && playing && !isPast;
+  const isRealTime = playground?.link === 'following' && !playground.paused && playing && !isPast;
   const { verdict, arrows, ...options } = usePacedModel(
-    flies,
+    isRealTime,
     (world, now, region) => pictureModel(world, now, region, chosen),
     [chosen],
   );
@@ -153,8 +159,8 @@ export function ProgramPicture(): ReactNode {
       <PictureVerdict verdict={verdict} />
       <FittedPicture
         {...options}
-        {...(!flies && { arrows })}
-        hasMessages={!flies}
+        {...(!isRealTime && { arrows })}
+        hasMessages={!isRealTime}
         favorsLeaders={isInScene}
         hasLogMarks={!isInScene}
       />

@@ -8,7 +8,7 @@ import { Button } from '../../components/button.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { PictureHead } from '../../drawing/picture-head.tsx';
 import { setText } from '../../drawing/set-changed.ts';
-import { useSaying } from '../../state/selection/view-words.ts';
+import { useHeadline } from '../../state/selection/view-words.ts';
 import {
   useFrameAndLayout,
   useIsPast,
@@ -21,22 +21,22 @@ import { useRunEnd } from '../../actions/program-run.ts';
 import { useInScene } from '../../state/lesson/scene-store.ts';
 import { CallList } from './call-list.tsx';
 import { ProgramPicture } from './program-picture.tsx';
-import { chooseNothing, useCallLog, useChosen } from './program-store.ts';
+import { clearCallSelection, useCallLog, useCallSelection } from './program-store.ts';
 import { programWords } from './program-words.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 
 /** The Calls view on the workbench. */
 export function CallsView() {
   const { phone } = useScreenKind();
-  const isChosen = useChosen(({ chosen }) => chosen !== null);
+  const isChosen = useCallSelection(({ chosen }) => chosen !== null);
   const aside = useAside();
-  useForgetting();
+  useClearInPresent();
   return (
     <div className={phone ? 'program program-phone' : 'program'}>
       <PictureHead title={<Moment />} about={phone ? undefined : aside}>
         <BackButton />
       </PictureHead>
-      <Saying />
+      <HeadlineUpdater />
       {/* On a phone, the list takes all the space until a row is selected. */}
       {(!phone || isChosen) && <ProgramPicture />}
       <CallList phone={phone} />
@@ -47,7 +47,7 @@ export function CallsView() {
 /** The same view beside a lesson's text. `parts` are the buttons at the end of the first line. */
 export function ProgramStage({ parts }: { readonly parts: ReactNode }) {
   const { phone } = useScreenKind();
-  useForgetting();
+  useClearInPresent();
   // On a phone, the lesson's text leaves no room for the list.
   if (phone) return <ProgramPicture />;
   return (
@@ -68,19 +68,19 @@ export function ProgramStage({ parts }: { readonly parts: ReactNode }) {
 }
 
 /** A separate component, so that the picture does not re-render on every change to the log. */
-function Saying(): null {
-  const { chosen } = useChosen();
+function HeadlineUpdater(): null {
+  const { chosen } = useCallSelection();
   useSessionState();
-  useSaying(programWords(useLive(), useCallLog(), chosen));
+  useHeadline(programWords(useLive(), useCallLog(), chosen));
   return null;
 }
 
 /** Clears the selected call when the user returns to the present. */
-function useForgetting(): void {
+function useClearInPresent(): void {
   const { source } = useLive();
   const isPast = useIsPast();
   useEffect(() => {
-    if (!isPast && source.lookBack.isLive) chooseNothing();
+    if (!isPast && source.lookBack.isLive) clearCallSelection();
   }, [isPast, source]);
 }
 
@@ -103,10 +103,10 @@ function BackButton() {
   const { source } = useLive();
   const isLive = useSessionState().playground?.link === 'following';
   const isPast = useIsPast();
-  const isChosen = useChosen(({ chosen }) => chosen !== null);
+  const isChosen = useCallSelection(({ chosen }) => chosen !== null);
   if (!isPast && !isChosen) return null;
   const goBack = (): void => {
-    chooseNothing();
+    clearCallSelection();
     source.lookBack.backToNow();
   };
   return (

@@ -3,13 +3,13 @@
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import {
-  hasTrouble,
-  tookOf,
-  type Call,
+  hasProblem,
+  callDuration,
+  type ApiCall,
   type CallRequest,
 } from '../../../projections/topics/programs/call.ts';
 import { CallLog } from '../../../projections/topics/programs/program-calls.ts';
-import type { Exchange } from '../../../projections/state/program.ts';
+import type { ProgramRpc } from '../../../projections/state/program.ts';
 import { microsOf } from '../../../tikv/config.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { isTimeRunning } from '../../actions/playground.ts';
@@ -19,16 +19,18 @@ import { throttled } from '../../clock/timers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 
 /** A call, a request of a call, or a request that belongs to none. */
-export interface Chosen {
-  readonly call: Call | null;
+export interface CallSelection {
+  readonly call: ApiCall | null;
   readonly request: CallRequest | null;
   /** The row's key in the list. */
   readonly row: string;
 }
 
-export const useChosen = create<{ readonly chosen: Chosen | null }>()(() => ({ chosen: null }));
+export const useCallSelection = create<{ readonly chosen: CallSelection | null }>()(() => ({
+  chosen: null,
+}));
 
-export const chooseNothing = (): void => useChosen.setState({ chosen: null });
+export const clearCallSelection = (): void => useCallSelection.setState({ chosen: null });
 
 const logs = new WeakMap<WorldSource, { log: CallLog }>();
 
@@ -45,7 +47,7 @@ function logOf({ session, source }: Live): CallLog {
   const reset = (): void => {
     held.log = new CallLog();
     // Deferred, because the first call happens during a React render.
-    queueMicrotask(chooseNothing);
+    queueMicrotask(clearCallSelection);
   };
   const rewind = (): void => {
     reset();
@@ -72,20 +74,20 @@ const watch = { readers: 0, stop: (): void => undefined };
 
 function watchLog(live: Live): () => void {
   const { session, source } = live;
-  let lookedMs = wallClock.now();
-  const look = (): void => {
+  let refreshedMs = wallClock.now();
+  const refresh = (): void => {
     const rushes = session.rushes() && source.looking === null;
-    if (rushes && wallClock.now() - lookedMs < CATCHING_UP_MS) return lookSoon();
-    lookedMs = wallClock.now();
+    if (rushes && wallClock.now() - refreshedMs < CATCHING_UP_MS) return scheduleRefresh();
+    refreshedMs = wallClock.now();
     const waits = (source.live.program?.open.length ?? 0) > 0;
     const isBusy = isBusyAt(logOf(live), source.liveAt());
     const seen = `${source.history} ${logOf(live).version} ${isBusy} ${waits && source.liveAt()}`;
     if (seen !== useSeen.getState().seen) useSeen.setState({ seen });
   };
-  const later = throttled(look);
-  const lookSoon = (): void => later.request(REFRESH_MS);
-  const unsubscribe = source.subscribe(lookSoon);
-  lookSoon();
+  const later = throttled(refresh);
+  const scheduleRefresh = (): void => later.request(REFRESH_MS);
+  const unsubscribe = source.subscribe(scheduleRefresh);
+  scheduleRefresh();
   return () => {
     unsubscribe();
     later.cancel();
@@ -115,34 +117,35 @@ const BUSY_CALLS = 20;
 export const isBusyAt = ({ items }: CallLog, now: Micros): boolean =>
   (items.at(-BUSY_CALLS)?.at ?? -Infinity) > now - 1_000_000;
 
-const callsOf = ({ items }: CallLog): Call[] => items.filter((item) => item.type === 'call');
+const callsOf = ({ items }: CallLog): ApiCall[] => items.filter((item) => item.type === 'call');
 
-function slowestOf(calls: readonly Call[], now: Micros): Call | null {
-  let slowest: Call | null = null;
+function slowestOf(calls: readonly ApiCall[], now: Micros): ApiCall | null {
+  let slowest: ApiCall | null = null;
   for (const call of calls)
-    if (slowest === null || tookOf(call, now) > tookOf(slowest, now)) slowest = call;
+    if (slowest === null || callDuration(call, now) > callDuration(slowest, now)) slowest = call;
   return slowest;
 }
 
-export const slowestCall = (log: CallLog, now: Micros): Call | null => slowestOf(callsOf(log), now);
+export const slowestCall = (log: CallLog, now: Micros): ApiCall | null =>
+  slowestOf(callsOf(log), now);
 
 /** The call to explain while nothing is selected: a recent problem, or else the newest commit or call. */
-export function notableCall(log: CallLog, now: Micros): Call | null {
+export function notableCall(log: CallLog, now: Micros): ApiCall | null {
   const recent = callsOf(log).slice(-12);
   const commit = recent.slice(-3).findLast(({ name }) => name === 'commit');
-  return slowestOf(recent.filter(hasTrouble), now) ?? commit ?? recent.at(-1) ?? null;
+  return slowestOf(recent.filter(hasProblem), now) ?? commit ?? recent.at(-1) ?? null;
 }
 
 /** A moment when the response is in flight, or when the request is if there is no response. */
-function momentOf({ sentAt, endedAt, answer }: Exchange, { live }: WorldSource): Micros {
+function momentOf({ sentAt, endedAt, answer }: ProgramRpc, { live }: WorldSource): Micros {
   const flight = microsOf(live.settings['network.latency']) / 2;
   return answer === null || endedAt === null ? sentAt + flight : Math.max(sentAt, endedAt - flight);
 }
 
 /** Selects a row and shows its moment, if the page still has it. */
-export function choose({ session, source }: Live, chosen: Chosen, at?: Micros): void {
-  useChosen.setState({ chosen });
-  const exchange = (chosen.request ?? tellingRequest(chosen.call))?.exchange;
+export function selectCallRow({ session, source }: Live, chosen: CallSelection, at?: Micros): void {
+  useCallSelection.setState({ chosen });
+  const exchange = (chosen.request ?? mainRequest(chosen.call))?.exchange;
   const moment = at ?? (exchange === undefined ? null : momentOf(exchange, source));
   const { lookBack } = source;
   if (moment === null || moment < lookBack.begins()) lookBack.backToNow();
@@ -152,13 +155,13 @@ export function choose({ session, source }: Live, chosen: Chosen, at?: Micros): 
 }
 
 /** The first request that had to be repeated, or else the first that does the call's work. */
-const tellingRequest = (call: Call | null): CallRequest | undefined =>
+const mainRequest = (call: ApiCall | null): CallRequest | undefined =>
   call?.requests.find(({ isRetried }) => isRetried) ??
   call?.requests.find(({ part }) => part === 'call') ??
   call?.requests[0];
 
-export const chooseCall = (live: Live, call: Call): void =>
-  choose(live, { call, request: null, row: `${call.id}` });
+export const chooseCall = (live: Live, call: ApiCall): void =>
+  selectCallRow(live, { call, request: null, row: `${call.id}` });
 
 /** How long a replay shows each request and each wait between requests, in milliseconds. */
 const REQUEST_MS = 2500;
@@ -166,18 +169,18 @@ const WAIT_MS = 500;
 const REPLAY_MS_MAX = 20_000;
 
 /** A client may back off a thousand times longer than a request takes, so time slows down only for requests. */
-export function replaySlowly({ source }: Live, call: Call): void {
-  useChosen.setState({ chosen: { call, request: null, row: `${call.id}` } });
-  const to = call.at + tookOf(call, source.liveAt());
+export function replaySlowly({ source }: Live, call: ApiCall): void {
+  useCallSelection.setState({ chosen: { call, request: null, row: `${call.id}` } });
+  const to = call.at + callDuration(call, source.liveAt());
   const spans = call.requests.map(
     ({ exchange }) => [exchange.sentAt, exchange.endedAt ?? to] as const,
   );
   const edges = [...spans.flat(), to].toSorted((a, b) => a - b);
-  const haste = Math.max(1, (spans.length * (REQUEST_MS + WAIT_MS)) / REPLAY_MS_MAX);
+  const speedup = Math.max(1, (spans.length * (REQUEST_MS + WAIT_MS)) / REPLAY_MS_MAX);
   const parts = edges.map((edge, i) => {
     const from = edges[i - 1] ?? call.at;
     const isUnderWay = spans.some(([sent, ended]) => sent <= from && from < ended);
-    return { from, to: edge, wallMs: (isUnderWay ? REQUEST_MS : WAIT_MS) / haste };
+    return { from, to: edge, wallMs: (isUnderWay ? REQUEST_MS : WAIT_MS) / speedup };
   });
   source.lookBack.replay({ from: call.at, to, parts });
 }

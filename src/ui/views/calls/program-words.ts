@@ -1,24 +1,24 @@
 // The side panel's text for a program's calls: how to connect, or what one call did.
 
 import { paragraph, t } from '../../../language/translate.ts';
-import type { Call } from '../../../projections/topics/programs/call.ts';
+import type { ApiCall } from '../../../projections/topics/programs/call.ts';
 import { explainCall } from '../../../projections/topics/programs/call-explanation.ts';
 import type { CallLog } from '../../../projections/topics/programs/program-calls.ts';
 import { purposeOf } from '../../../projections/topics/programs/rpc-purposes.ts';
 import type { Live } from '../../state/cluster/live.ts';
-import { isBusyAt, notableCall, type Chosen } from './program-store.ts';
+import { isBusyAt, notableCall, type CallSelection } from './program-store.ts';
 
 export interface ProgramWords {
   readonly what: string;
   readonly then: string;
   /** The call that the text describes: the selected one, or else the most notable. */
-  readonly call: Call | null;
+  readonly call: ApiCall | null;
   readonly stamp: ReturnType<typeof explainCall>['stamp'];
 }
 
 const NO_CALL = { call: null, stamp: null };
 
-export function programWords(live: Live, log: CallLog, chosen: Chosen | null): ProgramWords {
+export function programWords(live: Live, log: CallLog, chosen: CallSelection | null): ProgramWords {
   const { playground } = live.session.state();
   if (log.calls === 0) {
     const isLinked = playground?.link === 'following' || playground?.link === 'connecting';

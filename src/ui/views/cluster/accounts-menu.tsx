@@ -6,8 +6,8 @@ import { Icon } from '../../components/icon.tsx';
 import { Menu, MenuItem, MenuLine } from '../../components/menu.tsx';
 import { shown, series } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { isBare, newestValue } from '../../../projections/state/mvcc.ts';
-import { versionsNow } from '../../../projections/topics/transactions/key-home.ts';
+import { isEmptyKey, newestValue } from '../../../projections/state/mvcc.ts';
+import { versionsNow } from '../../../projections/topics/transactions/key-lookup.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { PINS_MAX, withoutPin, withPins } from '../../state/view/pins.ts';
@@ -17,7 +17,7 @@ const KEYS_SHOWN = 16;
 
 const makeKeys = (world: World) =>
   versionsNow(world)
-    .filter((versions) => !isBare(versions))
+    .filter((versions) => !isEmptyKey(versions))
     .slice(0, KEYS_SHOWN)
     .map((versions) => ({ key: versions.key, value: newestValue(versions) }));
 

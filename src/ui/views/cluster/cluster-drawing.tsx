@@ -2,22 +2,22 @@
 
 import { memo, useMemo, type MouseEvent, type ReactNode } from 'react';
 import type { RegionId } from '../../../tikv/ids.ts';
-import { drawnAt } from '../../actions/thing-element.ts';
-import { StoreCard, type CardLook } from '../../drawing/store-card.tsx';
+import { entityAt } from '../../actions/entity-element.ts';
+import { StoreCard, type StoreCardStyle } from '../../drawing/store-card.tsx';
 import { useLive, type Live } from '../../state/cluster/live.ts';
-import { useSplitAim } from '../../state/selection/aim-store.ts';
+import { useSplitPreview } from '../../state/selection/preview-store.ts';
 import { useDetached, type Detached } from '../../state/selection/detached.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { useShownStep } from '../../state/selection/why-marks.ts';
 import { boxIn, idOf } from './layout/layout.ts';
-import { linesOf, type Drawn } from './layout/lines.ts';
+import { pictureLinesOf, type DrawnCluster } from './layout/lines.ts';
 import { routesOf } from './layout/routes.ts';
 import { LineLayer } from './parts/line-layer.tsx';
 import { MessageLayer } from './parts/message-layer.tsx';
 import { styleOf } from './parts/place.ts';
 import { TopicFaces } from './parts/replica-key.tsx';
 import { ReplicaTable } from './parts/replica-table.tsx';
-import { StoreFrames } from './parts/stores.tsx';
+import { StoreFrames } from './parts/store-frames.tsx';
 import { TagLayer } from './parts/tags.tsx';
 import type { PictureOptions } from './picture-options.ts';
 import { boundOfKey } from './use-attention.ts';
@@ -27,9 +27,9 @@ import { pointIn, useDragAndDrop } from './use-drag-and-drop.ts';
 import { extrasNow, useExtras } from './use-extras.ts';
 import { toolsNow, useTools, withTools } from './use-tools.ts';
 import type { TrafficParts } from './use-traffic.ts';
-import { useGlide, type Frame } from './use-glide.ts';
+import { useGlide, type GlideFrame } from './use-glide.ts';
 
-interface Props extends Omit<Drawn, 'routes'> {
+interface Props extends Omit<DrawnCluster, 'routes'> {
   readonly setting: string;
   readonly pointedAt: readonly RegionId[];
   readonly options: PictureOptions;
@@ -50,16 +50,19 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   const routes = useMemo(() => routesOf(layout, rows), [layout, rows]);
   const drawn = { overview, rows, layout, routes };
   const step = useShownStep((shown) => shown.step);
-  const lines = (traffic?.trafficLines ?? linesOf)(drawn, step, options.arrows, extras).filter(
-    ({ mark }) => mark !== 'thread' || options.hasMessages !== false,
-  );
+  const lines = (traffic?.trafficLines ?? pictureLinesOf)(
+    drawn,
+    step,
+    options.arrows,
+    extras,
+  ).filter(({ mark }) => mark !== 'thread' || options.hasMessages !== false);
   const tags = options.tagsOf?.(cards) ?? options.tags;
   const costs = useCosts();
   const remarks = { ...(!options.isBare && overview.remarks), ...costs.regions };
   const [drag, beginDrag] = useDragAndDrop();
   const clicks = useClick((event) => click(detached ?? live, drawn, options, event));
   const selection = useViewer((viewer) => viewer.selection);
-  const aimed = useSplitAim();
+  const previewed = useSplitPreview();
   const tiles = cards.flatMap(({ parts }) => parts.flatMap((part) => part.tiles));
   const transactions = [...tiles.map(({ lock }) => lock), ...overview.clients];
   const look = {
@@ -68,7 +71,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
     hasLogMarks: options.hasLogMarks !== false,
     namesOwners: new Set(transactions.flatMap((it) => it?.startTs ?? [])).size > 1,
     selectedKey: selection?.type === 'key' ? boundOfKey(selection) : null,
-    aimedKey: aimed && boundOfKey(aimed),
+    aimedKey: previewed && boundOfKey(previewed),
   };
   return (
     <div
@@ -99,7 +102,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
         extras && <extras.Actors {...drawn} />
       )}
       {traffic && <traffic.StoreLoads {...drawn} />}
-      <Passing {...frame} />
+      <TransitionCards {...frame} />
       <TopicFaces value={extras}>
         <ReplicaTable
           {...drawn}
@@ -131,32 +134,33 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
 /** A tool applied to a key acts on its store. Without a tool, clicking a stripe (a collapsed row) opens it. */
 function click(
   on: Live | Detached,
-  drawn: Drawn,
+  drawn: DrawnCluster,
   { onNode }: PictureOptions,
   event: MouseEvent,
 ): void {
   const { target, currentTarget, shiftKey } = event;
-  const [thing, element] = drawnAt(target) ?? [];
-  const [aimed] = drawnAt(element?.closest('.replica-card') ?? target) ?? [];
-  if (aimed?.type === 'node' && onNode?.(aimed.node)) return;
+  const [entity, element] = entityAt(target) ?? [];
+  const [previewed] = entityAt(element?.closest('.replica-card') ?? target) ?? [];
+  if (previewed?.type === 'node' && onNode?.(previewed.node)) return;
   const isLive = 'session' in on;
-  if (isLive && aimed !== undefined && toolsNow()?.touch(on, aimed, shiftKey)) return;
+  if (isLive && previewed !== undefined && toolsNow()?.applyTool(on, previewed, shiftKey)) return;
   const { y } = pointIn(currentTarget, event);
   // Untranslated: this is a selector.
-  const isGround = target instanceof Element && target.matches('.store-frame, .cluster-ground');
+  const isBackground = target instanceof Element && target.matches('.store-frame, .cluster-ground');
   const closed = extrasNow()?.closedRows(drawn);
   const stripe = closed?.find(({ box }) => y >= box.y && y < box.y + box.height);
-  if (isGround && stripe !== undefined) {
+  if (isBackground && stripe !== undefined) {
     const { region } = stripe.row;
     if (isLive) setViewer({ region, selection: null });
     else on.openRow(region);
-  } else if (isLive && thing !== undefined) withTools(({ choose }) => choose(on, thing, shiftKey));
+  } else if (isLive && entity !== undefined)
+    withTools(({ clickEntity }) => clickEntity(on, entity, shiftKey));
 }
 
 /** Elements that exist only during a transition: departing cards, and the leader's dark highlight moving to another store. */
-function Passing({ layout: { boxes }, glide, part }: Frame): ReactNode {
+function TransitionCards({ layout: { boxes }, glide, part }: GlideFrame): ReactNode {
   if (glide === null) return null;
-  const ghost = (id: string, look: CardLook, opacity: number): ReactNode => (
+  const ghost = (id: string, look: StoreCardStyle, opacity: number): ReactNode => (
     <StoreCard
       key={id}
       look={look}

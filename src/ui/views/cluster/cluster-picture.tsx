@@ -13,7 +13,7 @@ import type { Size } from '../../components/use-size.ts';
 import { px } from '../../drawing/place.ts';
 import { useLive, useModel, usePacedModel } from '../../state/cluster/live.ts';
 import { ClusterDrawing } from './cluster-drawing.tsx';
-import { layoutCards, sharedRoom } from './layout/cards-layout.ts';
+import { layoutCards, sharedSpace } from './layout/cards-layout.ts';
 import { isAboutRequests, planColumns, rowsThatFit } from './layout/columns-layout.ts';
 import { isNarrow } from './layout/layout.ts';
 import { planRing } from './layout/ring-layout.ts';
@@ -43,11 +43,11 @@ export const ClusterPicture = memo(function ClusterPicture(
   const isBusy = useIsBusy();
   const element = useRef<HTMLDivElement>(null);
   const { source } = useLive();
-  const isCalm = useModel(isLarge) || isBusy;
+  const isThrottled = useModel(isLarge) || isBusy;
   const extras = useExtras();
   const tools = useTools();
   const whole = usePacedModel(
-    isCalm,
+    isThrottled,
     (world, now) =>
       overviewOn(
         topic,
@@ -109,7 +109,7 @@ export const ClusterPicture = memo(function ClusterPicture(
     const ring = isAboutRequests(overview) ? null : planRing(overview, size);
     return ring ?? planColumns(overview, size, shown, open);
   }, [overview, size, traffic, open, from, to]);
-  const shared = sharedRoom(plan);
+  const shared = sharedSpace(plan);
   const fitting = Math.max(shared.tiles, props.leastTiles ?? 0);
   const tiles = Math.min(fitting, (props.isExcerpt && props.keys?.length) || Infinity);
   // A beginner has not seen the setup writes, and would be confused by their green highlights.
@@ -127,7 +127,7 @@ export const ClusterPicture = memo(function ClusterPicture(
     chosen: attention.keys,
   };
   const opened = usePacedModel(
-    isCalm,
+    isThrottled,
     (world, now) => rowsOn(topic, world, now, openRowsOf(world, now, options)),
     [topic, ...Object.values(options)],
   );

@@ -4,10 +4,10 @@
 import type { ReactNode } from 'react';
 import { bytesOf } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
-import { hasManyRegions } from '../../../projections/topics/cluster/questions.ts';
+import { hasManyRegions } from '../../../projections/topics/cluster/selectors.ts';
 import {
   openRowsOf,
-  type Card,
+  type CardModel,
   type OpenRow,
 } from '../../../projections/pictures/cluster/cards.ts';
 import { overviewOf, type Overview } from '../../../projections/pictures/cluster/overview.ts';
@@ -21,12 +21,12 @@ import {
 import { tileLine } from '../../../projections/pictures/cluster/tile-words.ts';
 import { topicOf } from '../../../projections/pictures/cluster/topics/all.ts';
 import { overviewOn, rowsOn } from '../../../projections/pictures/cluster/topics/topic.ts';
-import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shown.ts';
+import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shows-traffic.ts';
 import { TRAFFIC } from '../../../projections/pictures/cluster/traffic/traffic-topic.ts';
 import { trafficText } from '../../../projections/pictures/cluster/traffic/traffic-words.ts';
 import { nodeName, series } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { named } from '../../../projections/pictures/views/names.ts';
+import { resolveView } from '../../../projections/pictures/views/names.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import type { TextProps } from '../../drawing/view-props.ts';
 
@@ -37,13 +37,13 @@ const ENTRIES = 3;
 
 export function ClusterText({ question: { world, picture }, scene }: TextProps): ReactNode {
   const asked = topicOf(picture);
-  const isWhole = named(picture).view === 'weave' && !named(picture).pins;
+  const isWhole = resolveView(picture).view === 'weave' && !resolveView(picture).pins;
   const hasRates = asked ? asked.name === 'load' : isWhole && showsTraffic(world);
   const topic = hasRates ? TRAFFIC : asked;
   const chosen =
     topic?.keys?.(world) ?? scene.cluster.accounts.map((key) => boundOf('txn', bytesOf(key)));
   const isAboutRaft =
-    !topic && !named(picture).isPlain && chosen.length === 0 && !hasManyRegions(world);
+    !topic && !resolveView(picture).isPlain && chosen.length === 0 && !hasManyRegions(world);
   const overview = overviewOn(topic, world, overviewOf(world, world.at, null, 'clients'));
   const tiles = hasRates ? 0 : overview.rows.length > MOST_WITH_KEYS ? chosen.length : KEYS;
   const usual = openRowsOf(world, world.at, {
@@ -97,7 +97,7 @@ const paragraphs = (lines: readonly string[]): ReactNode =>
 
 interface ReplicaProps {
   readonly world: World;
-  readonly card: Card;
+  readonly card: CardModel;
   readonly row: OpenRow;
   readonly hasTerm: boolean;
 }

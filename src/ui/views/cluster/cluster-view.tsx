@@ -7,13 +7,13 @@ import { useInScene } from '../../state/lesson/scene-store.ts';
 import { usePanels } from '../../state/selection/panels.ts';
 import { usePinned, useManyRegions } from '../../state/view/use-view.ts';
 import { useRegionShown } from '../../state/view/regions-shown.ts';
-import { BankFoot } from './bank-foot.tsx';
-import { BankHead } from './bank-head.tsx';
-import { ClusterHead } from './cluster-head.tsx';
+import { BankFooter } from './bank-footer.tsx';
+import { BankHeader } from './bank-header.tsx';
+import { ClusterHeader } from './cluster-header.tsx';
 import { ClusterPicture } from './cluster-picture.tsx';
-import { RegionHead } from './region-head.tsx';
+import { RegionHeader } from './region-header.tsx';
 import { useLessonOptions } from './use-lesson-options.ts';
-import { TopicHead } from './topic-head.tsx';
+import { TopicHeader } from './topic-header.tsx';
 import { useTopicOptions } from './use-topic-options.ts';
 import type { PictureOptions } from './picture-options.ts';
 import { useTraffic } from './use-traffic.ts';
@@ -33,7 +33,7 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
   const isInScene = useInScene();
   const isBank = pinned.length > 0 && about.topic === undefined;
   const keys = useMemo(() => pinned.map((key) => boundOf('txn', key)), [pinned]);
-  const foot = !isBank ? 0 : phone ? 44 : 72;
+  const footerHeight = !isBank ? 0 : phone ? 44 : 72;
   const hasCorner = isWhole && !isBank && !about.topic?.heading && !phone && !isNarrow(width);
   const options: PictureOptions = {
     region: isWhole ? null : region,
@@ -47,18 +47,18 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
   };
   const hasTraffic = useTraffic(options) !== null;
   const wholeHead = about.topic?.heading ? (
-    <TopicHead topic={about.topic} />
+    <TopicHeader topic={about.topic} />
   ) : (
-    <ClusterHead phone={phone} isInCorner={hasCorner} hasTraffic={hasTraffic} />
+    <ClusterHeader phone={phone} isInCorner={hasCorner} hasTraffic={hasTraffic} />
   );
-  const usualHead = isWhole ? !lesson.hidesRegion && wholeHead : hasTitle && <RegionHead />;
-  const bankHead = !isInScene && <BankHead keys={pinned} phone={phone} />;
+  const usualHead = isWhole ? !lesson.hidesRegion && wholeHead : hasTitle && <RegionHeader />;
+  const bankHead = !isInScene && <BankHeader keys={pinned} phone={phone} />;
   // The whole cluster and a single Region use the same element, so that the cards glide between the two layouts.
   return (
     <>
       {isBank && (isWhole || !hasMany) ? bankHead : usualHead}
-      <ClusterPicture width={width} height={height - foot} {...options} />
-      {isBank && <BankFoot keys={pinned} height={foot} />}
+      <ClusterPicture width={width} height={height - footerHeight} {...options} />
+      {isBank && <BankFooter keys={pinned} height={footerHeight} />}
     </>
   );
 }

@@ -10,7 +10,7 @@ import {
   openView,
   THREE_REGIONS,
 } from '../../../testing/dom/view-pages.ts';
-import { nameOf } from '../../../testing/dom/controls.ts';
+import { accessibleName } from '../../../testing/dom/controls.ts';
 
 test('a key range opens its Region, whose head leads to the others and back', async () => {
   const page = await openView('regions', ...THREE_REGIONS);
@@ -43,7 +43,7 @@ test('a key range opens its Region, whose head leads to the others and back', as
 
 test('keys reach rows, replicas and tiles from a store’s name, and Enter selects', async () => {
   const page = await openView('regions', ...THREE_REGIONS);
-  const focused = () => nameOf(page.document.activeElement!).split(':')[0];
+  const focused = () => accessibleName(page.document.activeElement!).split(':')[0];
   page.css('.store-head').focus();
 
   expect(await afterKeys(page, 'End Home ArrowRight ArrowLeft', focused)).toEqual([

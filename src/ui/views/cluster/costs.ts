@@ -1,12 +1,12 @@
 // Computes the cost of losing each store, which is previewed while a tool or action is about to take one down.
 
 import { t } from '../../../language/translate.ts';
-import { hasManyRegions, storesOf } from '../../../projections/topics/cluster/questions.ts';
+import { hasManyRegions, storesOf } from '../../../projections/topics/cluster/selectors.ts';
 import type { Remark } from '../../../projections/pictures/cluster/parts.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { costOfLosing, type RegionCost } from '../../../projections/topics/status/availability.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
-import { lossOf } from '../../actions/tool-work.ts';
+import { lossOf } from '../../actions/tool-commands.ts';
 import type { Tool } from '../../state/selection/viewer-store.ts';
 
 export interface Costs {
@@ -16,7 +16,7 @@ export interface Costs {
 }
 
 const stopped = (costs: readonly RegionCost[]): RegionCost[] =>
-  costs.filter(({ fate }) => fate === 'stops');
+  costs.filter(({ impact }) => impact === 'stops');
 
 /** A Region that keeps its majority still waits for an election if it loses its leader. */
 function summary(costs: readonly RegionCost[]): Remark {
@@ -29,10 +29,10 @@ function summary(costs: readonly RegionCost[]): Remark {
   return { kind: 'cost', words, tone: stops > 0 ? 'fault' : leads > 0 ? 'election' : 'plain' };
 }
 
-export function costsOf(world: World, tool: Tool | null, aimed: NodeId | null): Costs | null {
+export function costsOf(world: World, tool: Tool | null, hovered: NodeId | null): Costs | null {
   if (tool !== 'kill' && tool !== 'pause' && tool !== 'cut') return null;
   const stores = storesOf(world).filter((store) => lossOf(world, tool, store) !== null);
-  const lost = aimed === null ? [] : stopped(costOfLosing(world, aimed));
+  const lost = hovered === null ? [] : stopped(costOfLosing(world, hovered));
   const stops: Remark = { kind: 'cost', words: t('would stop'), tone: 'fault' };
   // With one Region, the cards already show the leader.
   const remarks = stores

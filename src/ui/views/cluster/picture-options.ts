@@ -1,22 +1,22 @@
 // The options that a screen can pass to the cluster picture. The defaults suit the workbench.
 
 import type { Bytes } from '../../../base/bytes.ts';
-import type { Card, Detail } from '../../../projections/pictures/cluster/cards.ts';
-import type { Cast } from '../../../projections/pictures/cluster/overview.ts';
+import type { CardModel, CardDetail } from '../../../projections/pictures/cluster/cards.ts';
+import type { VisibleNodes } from '../../../projections/pictures/cluster/overview.ts';
 import type { ClientCard } from '../../../projections/pictures/cluster/parts.ts';
-import type { Topic } from '../../../projections/pictures/cluster/topics/topic.ts';
+import type { PictureTopic } from '../../../projections/pictures/cluster/topics/topic.ts';
 import type { Flight } from '../../../projections/state/messages.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { Placing } from './layout/glide.ts';
+import type { PicturePlacement } from './layout/glide.ts';
 import type { Arrow } from './layout/lines.ts';
 import type { Tags } from './parts/tags.tsx';
 
 export interface PictureOptions {
   /** The Region to show, or null for the whole cluster. */
   readonly region: RegionId | null;
-  readonly detail?: Detail;
-  readonly topic?: Topic | undefined;
-  readonly cast?: Cast;
+  readonly detail?: CardDetail;
+  readonly topic?: PictureTopic | undefined;
+  readonly cast?: VisibleNodes;
   /** These encoded keys always have tiles, and their rows stay open. */
   readonly keys?: readonly Bytes[];
   /** The minimum number of keys that a card shows, even if the tiles must be small. */
@@ -30,7 +30,7 @@ export interface PictureOptions {
   /** Emphasizes the leaders by widening their stores and making the followers' tiles small and pale. */
   readonly favorsLeaders?: boolean;
   /** The picture's position and scale. When these change, its entities glide from where they were. */
-  readonly placing?: Placing;
+  readonly placing?: PicturePlacement;
   /** Whether the corner above the row names is reserved for the picture's title. */
   readonly hasCorner?: boolean;
   /** Whether the key tiles stay under load, instead of being replaced by rates. */
@@ -51,7 +51,7 @@ export interface PictureOptions {
   readonly isBare?: boolean;
   readonly tags?: Tags;
   /** Replaces `tags` when they depend on the cards that are drawn. */
-  readonly tagsOf?: (cards: readonly Card[]) => Tags;
+  readonly tagsOf?: (cards: readonly CardModel[]) => Tags;
   readonly arrows?: readonly Arrow[];
   /** Called first for a click anywhere on a node. Returns whether it handled the click. */
   readonly onNode?: (node: NodeId) => boolean;

@@ -2,7 +2,7 @@
 // not wait for them to load.
 
 export { dropOf } from '../../actions/drops.ts';
-export { choose, touch } from '../../actions/touch.ts';
+export { clickEntity, applyTool } from '../../actions/apply-tool.ts';
 export { costsOf } from './costs.ts';
 export { KeyZoom } from './key-zoom.tsx';
 export { DragLine } from './parts/drag-line.tsx';

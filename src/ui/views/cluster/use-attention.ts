@@ -4,15 +4,20 @@ import { useEffect, useMemo, useState } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
 import { NONE } from '../../../base/lists.ts';
 import { keySpacesOf } from '../../../projections/pictures/cluster/replica-keys.ts';
-import type { Topic } from '../../../projections/pictures/cluster/topics/topic.ts';
+import type { PictureTopic } from '../../../projections/pictures/cluster/topics/topic.ts';
 import { flightById } from '../../../projections/state/flights.ts';
 import { txnOf } from '../../../projections/topics/transactions/transaction.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { useModel } from '../../state/cluster/live.ts';
 import { highlightShown, useScene } from '../../state/lesson/scene-store.ts';
-import { useViewer, type KeyThing } from '../../state/selection/viewer-store.ts';
-import { nextOpened, OPEN_FOR_MS, type Opened, type RowWishes } from './layout/open-rows.ts';
+import { useViewer, type KeyEntity } from '../../state/selection/viewer-store.ts';
+import {
+  nextOpenRows,
+  OPEN_FOR_MS,
+  type OpenRowMap,
+  type OpenRowOptions,
+} from './layout/open-rows.ts';
 import { useDetached } from '../../state/selection/detached.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 
@@ -24,9 +29,9 @@ export interface Attention {
   readonly isTaught: boolean;
 }
 
-export const boundOfKey = ({ space, key }: KeyThing): Bytes => boundOf(space ?? 'txn', key);
+export const boundOfKey = ({ space, key }: KeyEntity): Bytes => boundOf(space ?? 'txn', key);
 
-export function useAttention(given: readonly Bytes[] = NONE, topic?: Topic): Attention {
+export function useAttention(requested: readonly Bytes[] = NONE, topic?: PictureTopic): Attention {
   const selection = useViewer((viewer) => viewer.selection);
   const region = useViewer((viewer) => viewer.region);
   const isDetached = useDetached() !== null;
@@ -39,7 +44,7 @@ export function useAttention(given: readonly Bytes[] = NONE, topic?: Topic): Att
       const spaces = (['txn', 'raw'] as const).filter((space) => keySpacesOf(world)[space]);
       const keys = [
         ...(selection?.type === 'key' ? [boundOfKey(selection)] : []),
-        ...given,
+        ...requested,
         ...(topic?.keys?.(world) ?? []),
         ...(txn?.keys ?? []).map(({ key }) => boundOf('txn', key)),
         ...named(/^(?:key|lock):(.+)$/).flatMap((key) =>
@@ -50,13 +55,13 @@ export function useAttention(given: readonly Bytes[] = NONE, topic?: Topic): Att
       const regions = [message?.region ?? null, region, ...taught];
       return { keys, regions: regions.filter((id) => id !== null), isTaught: taught.length > 0 };
     },
-    [selection, region, highlight, given, topic],
+    [selection, region, highlight, requested, topic],
   );
 }
 
-export function useOpenRows(wishes: RowWishes): readonly Bytes[] {
-  const [before, setOpened] = useState<Opened>(new Map());
-  const opened = nextOpened(before, wishes);
+export function useOpenRows(options: OpenRowOptions): readonly Bytes[] {
+  const [before, setOpened] = useState<OpenRowMap>(new Map());
+  const opened = nextOpenRows(before, options);
   if (opened !== before) setOpened(opened);
   useEffect(() => {
     if (![...opened.values()].includes(true)) return undefined;

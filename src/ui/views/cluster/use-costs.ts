@@ -2,7 +2,7 @@
 
 import { useModel } from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
-import { useAimedLoss } from '../controls/aim.ts';
+import { usePreviewedLoss } from '../controls/previewed-loss.ts';
 import type { Costs } from './costs.ts';
 import { useTools } from './use-tools.ts';
 
@@ -10,10 +10,10 @@ const FREE: Costs = { stores: {}, regions: {} };
 
 export function useCosts(): Costs {
   const tools = useTools();
-  const aimed = useAimedLoss();
-  const tool = useViewer((viewer) => viewer.tool) ?? aimed?.tool ?? null;
+  const hovered = usePreviewedLoss();
+  const tool = useViewer((viewer) => viewer.tool) ?? hovered?.tool ?? null;
   return useModel(
-    (world) => tools?.costsOf(world, tool, aimed?.store ?? null) ?? FREE,
-    [tools, tool, aimed],
+    (world) => tools?.costsOf(world, tool, hovered?.store ?? null) ?? FREE,
+    [tools, tool, hovered],
   );
 }

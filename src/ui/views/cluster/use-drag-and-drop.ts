@@ -2,8 +2,8 @@
 
 import { useState, type PointerEvent } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { Dragged, Drop } from '../../actions/drops.ts';
-import { targetOf } from '../../actions/thing-element.ts';
+import type { DraggedEntity, DropAction } from '../../actions/drops.ts';
+import { targetOf } from '../../actions/entity-element.ts';
 import { CLICK_THRESHOLD, useDrag } from '../../components/use-drag.ts';
 import type { Point } from '../../drawing/geometry.ts';
 import { watchKeys } from '../../navigation/keys.ts';
@@ -24,22 +24,26 @@ export function pointIn(picture: Element, { clientX, clientY }: Pointed): Point 
 }
 
 /** A tile fills most of its card, so dragging it moves the replica unless the drop is a money transfer. */
-function draggedAt(element: EventTarget): Dragged[] {
-  const [thing, found] = targetOf(element) ?? [];
+function draggedAt(element: EventTarget): DraggedEntity[] {
+  const [entity, found] = targetOf(element) ?? [];
   // Only the workbench has the form that asks for the amount.
   const canPay = isOnBench(routeNow());
-  if (thing?.type === 'key' && found?.parentElement)
-    return [...(canPay ? [thing] : []), ...draggedAt(found.parentElement)];
-  return thing?.type === 'node' && thing.region !== undefined
-    ? [{ type: 'replica', store: thing.node, region: thing.region }]
+  if (entity?.type === 'key' && found?.parentElement)
+    return [...(canPay ? [entity] : []), ...draggedAt(found.parentElement)];
+  return entity?.type === 'node' && entity.region !== undefined
+    ? [{ type: 'replica', store: entity.node, region: entity.region }]
     : [];
 }
 
-function dropAt({ source }: Live, dragged: readonly Dragged[], at: Pointed): Drop | undefined {
+function dropAt(
+  { source }: Live,
+  dragged: readonly DraggedEntity[],
+  at: Pointed,
+): DropAction | undefined {
   const under = document.elementsFromPoint(at.clientX, at.clientY);
-  const things = under.flatMap((element) => targetOf(element)?.[0] ?? []);
+  const entities = under.flatMap((element) => targetOf(element)?.[0] ?? []);
   return dragged.flatMap((it) =>
-    things.flatMap((onto) => toolsNow()?.dropOf(source.world, it, onto) ?? []),
+    entities.flatMap((onto) => toolsNow()?.dropOf(source.world, it, onto) ?? []),
   )[0];
 }
 

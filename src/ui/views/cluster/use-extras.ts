@@ -1,9 +1,9 @@
 // Provides the parts of the cluster picture that load right after the first screen. They are null until then.
 
-import { soonModule } from '../../components/soon.ts';
+import { deferredModule } from '../../components/deferred.ts';
 import type * as Extras from './extras.ts';
 
-const useModule = soonModule(() => import('./extras.ts'));
+const useModule = deferredModule(() => import('./extras.ts'));
 
 export const useExtras = (): typeof Extras | null => useModule().code;
 

@@ -3,11 +3,11 @@
 import { useLayoutEffect, useMemo, useState } from 'react';
 import { NONE } from '../../../base/lists.ts';
 import { equalPlain } from '../../../base/plain.ts';
-import type { Card } from '../../../projections/pictures/cluster/cards.ts';
+import type { CardModel } from '../../../projections/pictures/cluster/cards.ts';
 import { useReducedMotion } from '../../components/use-size.ts';
 import { keepSmooth } from '../../state/cluster/frame-loop.ts';
 import { useFrame, useSession } from '../../state/cluster/live.ts';
-import { useTempo } from '../../state/cluster/tempo.ts';
+import { useMessageVisibility } from '../../state/cluster/message-visibility.ts';
 import type { Layout } from './layout/cards-layout.ts';
 import {
   boxesAt,
@@ -15,7 +15,7 @@ import {
   GLIDE_MS,
   glideBetween,
   haveSameBoxes,
-  type Placing,
+  type PicturePlacement,
   rescaled,
 } from './layout/glide.ts';
 import { idOf } from './layout/layout.ts';
@@ -23,14 +23,14 @@ import { idOf } from './layout/layout.ts';
 interface Motion {
   readonly to: Layout;
   readonly setting: string;
-  readonly placing: Placing;
+  readonly placing: PicturePlacement;
   readonly glide: Glide | null;
   readonly startedAt: number | null;
   readonly part: number;
   readonly arrived: readonly string[];
 }
 
-export interface Frame {
+export interface GlideFrame {
   readonly layout: Layout;
   readonly glide: Glide | null;
   /** The glide's progress, from 0 to 1. */
@@ -39,7 +39,7 @@ export interface Frame {
   readonly outlined: readonly string[];
 }
 
-const FIXED: Placing = { left: 0, scale: 1 };
+const FIXED: PicturePlacement = { left: 0, scale: 1 };
 const AT_REST = { glide: null, startedAt: null, part: 1, arrived: NONE } as const;
 
 /** A change of `setting`, such as a window resize, is not animated, because nothing has happened in the cluster. */
@@ -47,19 +47,19 @@ export function useGlide(
   to: Layout,
   setting: string,
   isBusy: boolean,
-  placing: Placing = FIXED,
-): Frame {
-  const isCalm = useReducedMotion();
-  const isTooFast = !useTempo().messages;
+  placing: PicturePlacement = FIXED,
+): GlideFrame {
+  const isReduced = useReducedMotion();
+  const isTooFast = !useMessageVisibility().messages;
   const session = useSession();
-  const [kept, setMotion] = useState<Motion>({ to, setting, placing, ...AT_REST });
-  let motion = kept;
-  if (to !== kept.to) {
-    const isResized = setting !== kept.setting && equalPlain(placing, kept.placing);
+  const [stored, setMotion] = useState<Motion>({ to, setting, placing, ...AT_REST });
+  let motion = stored;
+  if (to !== stored.to) {
+    const isResized = setting !== stored.setting && equalPlain(placing, stored.placing);
     // Under heavy load, tiles and leaders would glide constantly, so only new rows and columns are animated.
-    const isRoutine = isBusy && !kept.glide && haveSameBoxes(kept.to.plan.boxes, to.plan.boxes);
+    const isRoutine = isBusy && !stored.glide && haveSameBoxes(stored.to.plan.boxes, to.plan.boxes);
     const jumps = isResized || isRoutine || isTooFast || session.rushes();
-    motion = { ...(jumps ? AT_REST : toward(kept, to, placing)), to, setting, placing };
+    motion = { ...(jumps ? AT_REST : toward(stored, to, placing)), to, setting, placing };
     setMotion(motion);
   }
   useFrame((_now, wallMs) => {
@@ -69,19 +69,19 @@ export function useGlide(
     if (motion.glide !== null) keepSmooth();
   });
   const { part, arrived } = motion;
-  const glide = isCalm ? null : motion.glide;
+  const glide = isReduced ? null : motion.glide;
   const layout = useMemo(
     () => (glide === null ? to : { ...to, boxes: boxesAt(glide, part) }),
     [to, glide, part],
   );
-  return { layout, glide, part, outlined: isCalm ? arrived : NONE };
+  return { layout, glide, part, outlined: isReduced ? arrived : NONE };
 }
 
-function toward(motion: Motion, to: Layout, placing: Placing): Motion {
+function toward(motion: Motion, to: Layout, placing: PicturePlacement): Motion {
   const { to: from, glide, part } = motion;
   if (haveSameBoxes(from.boxes, to.boxes)) return motion;
   const boxes = glide === null ? from.boxes : boxesAt(glide, part);
-  const isNew = (card: Card): boolean => !from.boxes.has(idOf.card(card));
+  const isNew = (card: CardModel): boolean => !from.boxes.has(idOf.card(card));
   return {
     ...motion,
     glide: glideBetween({ ...from, boxes: rescaled(boxes, motion.placing, placing) }, to),

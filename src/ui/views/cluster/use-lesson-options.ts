@@ -5,16 +5,16 @@ import { useMemo } from 'react';
 import { NONE } from '../../../base/lists.ts';
 import { t } from '../../../language/translate.ts';
 import { comesBefore } from '../../../lessons/road.ts';
-import { isRoutine } from '../../../projections/pictures/cluster/message-look.ts';
+import { isRoutine } from '../../../projections/pictures/cluster/message-style.ts';
 import { refusedVote } from '../../../projections/topics/raft/refused-vote.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import type { Flight } from '../../../projections/state/messages.ts';
-import { named } from '../../../projections/pictures/views/names.ts';
-import type { Step } from '../../../scenes/scene-format.ts';
+import { resolveView } from '../../../projections/pictures/views/names.ts';
+import type { SceneStep } from '../../../scenes/scene-format.ts';
 import { sceneText } from '../../../scenes/scene-words.ts';
-import { answer } from '../../actions/lesson/scene-player.ts';
-import { isQuestionShown, markedOf } from '../../actions/lesson/sayings.ts';
-import { choose, useTalk } from '../../actions/lesson/talk.ts';
+import { submitAnswer } from '../../actions/lesson/scene-player.ts';
+import { isQuestionShown, markedOf } from '../../actions/lesson/slide-text.ts';
+import { chooseOption, usePresentation } from '../../actions/lesson/presentation.ts';
 import { useRoute } from '../../navigation/navigate.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import {
@@ -37,14 +37,14 @@ import type { PictureOptions } from './picture-options.ts';
 export function useLessonOptions(): Partial<PictureOptions> {
   const live = useLive();
   const state = useScene();
-  const isTalk = useRoute((route) => route.present === true) && !state.scene?.challenge;
-  const chosen = useTalk((talk) => talk.chosen);
-  const hasTools = useRoute((route) => route.tools === true) && !isTalk;
+  const isPresented = useRoute((route) => route.present === true) && !state.scene?.challenge;
+  const chosen = usePresentation((talk) => talk.chosen);
+  const hasTools = useRoute((route) => route.tools === true) && !isPresented;
   const hasMany = useManyRegions();
   return useMemo(() => {
     if (state.scene === null || hasTools) return {};
     const picture = pictureShown(state);
-    const { isPlain = false, hasSides } = named(picture);
+    const { isPlain = false, hasSides } = resolveView(picture);
     // A lesson that names no picture and has one Region is about Raft.
     const isAboutRaft = picture === null && !hasMany;
     // A transfer's steps need the width, and the first lessons have not introduced PD yet.
@@ -52,8 +52,12 @@ export function useLessonOptions(): Partial<PictureOptions> {
       !state.scene.script.some(({ highlight }) => highlight.includes('pd')) &&
       (picture === 'bank' || (!hasMany && (isPlain || comesBefore(state.scene.id, 'pd'))));
     // A presentation first says what has happened, and opens the question on the next press.
-    const asking = state.asking && (!isTalk || isQuestionShown(state));
-    const tags = tagsOf({ ...state, asking }, markedOf(state, isTalk ? chosen : null), isTalk);
+    const asking = state.asking && (!isPresented || isQuestionShown(state));
+    const tags = tagsOf(
+      { ...state, asking },
+      markedOf(state, isPresented ? chosen : null),
+      isPresented,
+    );
     const arrows = isPlain ? refusalOf(live, state) : NONE;
     // The author has checked only the step's own picture for spoilers.
     const isBare = isSwitched(state) && (isQuestionOpen(state) || isPremisePlaying(state));
@@ -77,14 +81,14 @@ export function useLessonOptions(): Partial<PictureOptions> {
         (!hasMany || state.scene.cluster.accounts.length > 0),
       onNode(node) {
         const isAnswer = asking && !state.predicted && node in tags;
-        if (isAnswer) (isTalk ? choose : answer)(node);
+        if (isAnswer) (isPresented ? chooseOption : submitAnswer)(node);
         return isAnswer;
       },
     };
-  }, [live, state, isTalk, chosen, hasTools, hasMany]);
+  }, [live, state, isPresented, chosen, hasTools, hasMany]);
 }
 
-const pointsAtLog = ({ highlight }: Step): boolean =>
+const pointsAtLog = ({ highlight }: SceneStep): boolean =>
   highlight.some((ref) => /^(log|entry):/.test(ref));
 
 /** If a step highlights something else, any replies and routine messages in flight at its end would only distract. */
@@ -101,10 +105,10 @@ function isMeant(state: SceneState, flight: Flight, hasMany: boolean): boolean {
 function tagsOf(
   { scene, steps, asking, phase, answers, world }: SceneState,
   marked: string | null,
-  isTalk: boolean,
+  isPresented: boolean,
 ): Tags {
   // A presentation marks the choice in its list of answers, and on a projector the label would cover messages.
-  const yours = { look: 'chosen', words: isTalk ? null : t('your answer') } as const;
+  const yours = { look: 'chosen', words: isPresented ? null : t('your answer') } as const;
   const next = scene?.script[steps.length];
   if (asking || phase === 'running')
     return Object.fromEntries(

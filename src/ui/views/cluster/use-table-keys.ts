@@ -4,7 +4,7 @@
 import { least } from 'd3';
 import { useLayoutEffect, useState, type KeyboardEvent, type RefObject } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
-import type { Row } from '../../../projections/pictures/cluster/rows.ts';
+import type { RangeRow } from '../../../projections/pictures/cluster/rows.ts';
 import { hasModifier } from '../../navigation/keys.ts';
 import { clamp } from './layout/layout.ts';
 
@@ -31,7 +31,7 @@ const leftOf = (element: Element): number => element.getBoundingClientRect().lef
 
 export function useTableKeys(
   picture: RefObject<HTMLElement | null>,
-  rows: readonly Row[],
+  rows: readonly RangeRow[],
 ): TableKeys {
   const [cursor, setCursor] = useState<{ row: Bytes | null; index: number; x: number } | null>(
     null,

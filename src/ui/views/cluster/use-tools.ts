@@ -1,11 +1,11 @@
 // Provides the cluster picture's tools, which load right after the first screen. They are null until then, and always
 // null in an embed.
 
-import { soonModule } from '../../components/soon.ts';
+import { deferredModule } from '../../components/deferred.ts';
 import { isEmbedScreen } from '../../navigation/opening-query.ts';
 import type * as Tools from './picture-tools.ts';
 
-const useToolModule = soonModule(() => import('./picture-tools.ts'));
+const useToolModule = deferredModule(() => import('./picture-tools.ts'));
 
 export const useTools = (): typeof Tools | null => useToolModule().code;
 

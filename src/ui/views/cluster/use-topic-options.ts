@@ -3,9 +3,9 @@
 
 import { useMemo } from 'react';
 import { t } from '../../../language/translate.ts';
-import { isAlive } from '../../../projections/topics/cluster/questions.ts';
-import type { Card } from '../../../projections/pictures/cluster/cards.ts';
-import type { Cast } from '../../../projections/pictures/cluster/overview.ts';
+import { isAlive } from '../../../projections/topics/cluster/selectors.ts';
+import type { CardModel } from '../../../projections/pictures/cluster/cards.ts';
+import type { VisibleNodes } from '../../../projections/pictures/cluster/overview.ts';
 import { topicOf } from '../../../projections/pictures/cluster/topics/all.ts';
 import { SIZES, SIZES_WITHOUT_MAPS } from '../../../projections/pictures/cluster/topics/sizes.ts';
 import { comesBefore } from '../../../lessons/road.ts';
@@ -27,7 +27,7 @@ import { useManyRegions } from '../../state/view/use-view.ts';
 import { idOf } from './layout/layout.ts';
 import type { Tags } from './parts/tags.tsx';
 import type { PictureOptions } from './picture-options.ts';
-import { useIsSecret } from './totals.tsx';
+import { useIsAnswerPending } from './account-totals.tsx';
 
 /** A lesson has no topic while the workbench's tools are open beside it. */
 export function useTopicOptions(): Partial<PictureOptions> {
@@ -45,7 +45,7 @@ export function useTopicOptions(): Partial<PictureOptions> {
   // A user who opens a Region wants to see its keys.
   const topic =
     isOpened && (hasMany || asked?.name === 'load') && asked?.hasNoTiles ? undefined : asked;
-  const marksMajority = !useIsSecret() && topic?.name === 'zones';
+  const marksMajority = !useIsAnswerPending() && topic?.name === 'zones';
   const majority = useModel(
     (world) => (marksMajority ? nearestMajority(world) : []),
     [marksMajority],
@@ -58,9 +58,9 @@ export function useTopicOptions(): Partial<PictureOptions> {
       topic.name === 'zones' ||
       marks.includes('pd') ||
       (hasMany && topic.hasNoTiles && !isTight && !isEarly);
-    const cast: Cast = hasPd ? 'all' : 'clients';
+    const cast: VisibleNodes = hasPd ? 'all' : 'clients';
     const tag = { look: 'note', tone: 'commit', words: t('majority') } as const;
-    const tagsOf = (cards: readonly Card[]): Tags =>
+    const tagsOf = (cards: readonly CardModel[]): Tags =>
       Object.fromEntries(
         cards.filter(({ store }) => majority.includes(store)).map((it) => [idOf.card(it), tag]),
       );

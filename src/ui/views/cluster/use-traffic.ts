@@ -2,12 +2,12 @@
 
 import { useLayoutEffect } from 'react';
 import { create } from 'zustand';
-import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shown.ts';
+import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shows-traffic.ts';
 import { isHeavy } from '../../../projections/topics/traffic/loads.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { fetchLater } from '../../components/later.ts';
+import { lazyModule } from '../../components/lazy-component.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
-import { useTempo } from '../../state/cluster/tempo.ts';
+import { useMessageVisibility } from '../../state/cluster/message-visibility.ts';
 import type { PictureOptions } from './picture-options.ts';
 import type * as Parts from './traffic/traffic-parts.ts';
 
@@ -15,7 +15,7 @@ export type TrafficParts = typeof Parts;
 
 const useParts = create<{ readonly code: TrafficParts | null }>(() => ({ code: null }));
 
-const loadParts = fetchLater(async () =>
+const loadParts = lazyModule(async () =>
   useParts.setState({ code: await import('./traffic/traffic-parts.ts') }),
 );
 
@@ -23,9 +23,9 @@ const loadParts = fetchLater(async () =>
 export function useTraffic(options: PictureOptions): TrafficParts | null {
   const { region, topic, clients, favorsLeaders, keepsTiles } = options;
   const isFree = useModel(showsTraffic) && !clients && !favorsLeaders && !keepsTiles;
-  const isWanted = region === null && (topic ? topic.name === 'load' : isFree);
-  useLayoutEffect(() => void (isWanted && loadParts()), [isWanted]);
-  return useParts(({ code }) => (isWanted ? code : null));
+  const isNeeded = region === null && (topic ? topic.name === 'load' : isFree);
+  useLayoutEffect(() => void (isNeeded && loadParts()), [isNeeded]);
+  return useParts(({ code }) => (isNeeded ? code : null));
 }
 
 /** Up to this much virtual time per real second, individual messages can be followed under heavy load. */
@@ -33,7 +33,7 @@ const SLOW: Micros = 100_000;
 
 /** Whether too much is happening to draw messages and timers. */
 export function useIsBusy(): boolean {
-  const { playing, rate } = useTempo();
+  const { playing, rate } = useMessageVisibility();
   const { lookBack } = useLive().source;
   return useModel(
     (world) => {

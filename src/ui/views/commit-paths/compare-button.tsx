@@ -3,7 +3,7 @@
 import { t } from '../../../language/translate.ts';
 import { transferOf } from '../../../projections/topics/bank/accounts.ts';
 import { txnOf } from '../../../projections/topics/transactions/transaction.ts';
-import { wordOf } from '../../../projections/topics/wording/line-word.ts';
+import { wordOf } from '../../../projections/topics/wording/console-word.ts';
 import { Button } from '../../components/button.tsx';
 import { useModel, useSession } from '../../state/cluster/live.ts';
 import { runLine } from '../../actions/tools.ts';

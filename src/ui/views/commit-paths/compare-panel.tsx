@@ -5,7 +5,7 @@ import { t } from '../../../language/translate.ts';
 import { comparisonActions } from '../../actions/table/picture-actions.ts';
 import { ActionButton } from '../controls/action-button.tsx';
 import { useCompare } from '../../state/selection/compare-store.ts';
-import { wordsFor } from './compare-words.ts';
+import { protocolWords } from './compare-words.ts';
 
 /** These are TiDB's defaults. (tikv-client.async-commit.keys-limit, total-key-size-limit) */
 const choices = (): (readonly [way: string, keys: string])[] => [
@@ -26,7 +26,7 @@ export function ComparePanel() {
       </div>
       <dl className="compare-counting">
         {comparison.ways.map((way) => {
-          const [when, because] = wordsFor(way).counts;
+          const [when, because] = protocolWords(way).counts;
           return (
             <div key={way.path}>
               <dt>{when}</dt>

@@ -2,8 +2,8 @@
 // the client dies.
 
 import { useEffect, type ReactNode } from 'react';
-import { roundTrips, WAYS } from '../../../lab/compare/compare-text.ts';
-import type { ComparedWay, Comparison } from '../../../lab/compare/compare.ts';
+import { roundTrips, PROTOCOL_NAMES } from '../../../lab/compare/compare-text.ts';
+import type { ProtocolRun, Comparison } from '../../../lab/compare/compare.ts';
 import { onLanguageChange, paragraph, t } from '../../../language/translate.ts';
 import { duration, listed, shown } from '../../../projections/state/format.ts';
 import type { Trace } from '../../../projections/topics/trace/trace.ts';
@@ -15,9 +15,9 @@ import { PictureHead } from '../../drawing/picture-head.tsx';
 import { Waterfall, type WaterfallMark } from '../../drawing/waterfall.tsx';
 import { useLive } from '../../state/cluster/live.ts';
 import { useCompare } from '../../state/selection/compare-store.ts';
-import { useSaying } from '../../state/selection/view-words.ts';
+import { useHeadline } from '../../state/selection/view-words.ts';
 import { ActionButton } from '../controls/action-button.tsx';
-import { readerWords, wordsFor } from './compare-words.ts';
+import { readerWords, protocolWords } from './compare-words.ts';
 
 export function CompareView({ phone }: { readonly phone: boolean }) {
   const { comparison, played } = useCompare();
@@ -27,7 +27,7 @@ export function CompareView({ phone }: { readonly phone: boolean }) {
   const longest = Math.max(...ways.map(({ trace }) => lengthOf(trace)));
   return (
     <>
-      <Head comparison={comparison} phone={phone} />
+      <CompareHeader comparison={comparison} phone={phone} />
       <section
         key={played}
         className="compare"
@@ -37,7 +37,7 @@ export function CompareView({ phone }: { readonly phone: boolean }) {
           <article key={way.path} className="compare-way">
             <Counts way={way} />
             <Waterfall
-              label={WAYS[way.path]()}
+              label={PROTOCOL_NAMES[way.path]()}
               spans={way.trace.spans}
               domain={[way.trace.from, way.trace.from + longest]}
               marks={marksOf(way)}
@@ -54,14 +54,14 @@ export function CompareView({ phone }: { readonly phone: boolean }) {
 const lengthOf = ({ from, to, spans }: Trace): Micros =>
   Math.max(1.4 * (to - from), ...spans.map((span) => span.to - from));
 
-const marksOf = ({ trace, committedAt, reader }: ComparedWay): WaterfallMark[] => [
+const marksOf = ({ trace, committedAt, reader }: ProtocolRun): WaterfallMark[] => [
   { at: committedAt, label: t('commit point'), tone: 'commit', side: 'before' },
   reader === null
     ? { at: trace.to, label: t('c1 hears yes'), tone: 'muted', side: 'after' }
     : { at: trace.to, label: t('c1 dies'), tone: 'fault', side: 'after' },
 ];
 
-function Head({
+function CompareHeader({
   comparison: { ways, transfer, latency },
   phone,
 }: {
@@ -70,7 +70,7 @@ function Head({
 }) {
   const { session } = useLive();
   const trips = [...new Set(ways.map((way) => `${roundTrips(way)}`))];
-  useSaying({
+  useHeadline({
     what: t('The same transfer takes {trips} round trips.', { trips: listed(trips, 'or') }),
     then: t('It depends on when the transfer counts.'),
   });
@@ -91,13 +91,14 @@ function Head({
 
 const b = (content: ReactNode): ReactNode => <b>{content}</b>;
 
-function Counts({ way }: { way: ComparedWay }) {
+function Counts({ way }: { way: ProtocolRun }) {
   const trips = roundTrips(way);
   const { trace, reader } = way;
   return (
     <div className="compare-counts">
       <h3>
-        {WAYS[way.path]()} {reader === null && <span>{duration(trace.to - trace.from)}</span>}
+        {PROTOCOL_NAMES[way.path]()}{' '}
+        {reader === null && <span>{duration(trace.to - trace.from)}</span>}
       </h3>
       <p className="compare-trips">
         <strong>{trips}</strong>
@@ -117,8 +118,8 @@ function Counts({ way }: { way: ComparedWay }) {
   );
 }
 
-function Recovery({ way }: { way: ComparedWay }) {
-  const { asked, head, text, why } = wordsFor(way);
+function Recovery({ way }: { way: ProtocolRun }) {
+  const { asked, head, text, why } = protocolWords(way);
   const read = readerWords(way);
   return (
     <div className="compare-recovery">

@@ -1,11 +1,11 @@
 // The text beside the commit protocols' traces: which keys a reader must check after the client dies, and when a transfer
 // counts as committed.
 
-import type { ComparedWay } from '../../../lab/compare/compare.ts';
+import type { ProtocolRun } from '../../../lab/compare/compare.ts';
 import { t } from '../../../language/translate.ts';
 import { duration, listed, shown } from '../../../projections/state/format.ts';
 
-interface WayWords {
+interface ProtocolWords {
   /** The keys that a reader checks. */
   readonly asked: readonly string[];
   readonly head: string;
@@ -15,7 +15,7 @@ interface WayWords {
   readonly counts: readonly [when: string, because: string];
 }
 
-export function wordsFor({ path, keys }: Pick<ComparedWay, 'path' | 'keys'>): WayWords {
+export function protocolWords({ path, keys }: Pick<ProtocolRun, 'path' | 'keys'>): ProtocolWords {
   const names = keys.map(shown);
   const [first = '', second = ''] = names;
   switch (path) {
@@ -58,7 +58,7 @@ export function wordsFor({ path, keys }: Pick<ComparedWay, 'path' | 'keys'>): Wa
 }
 
 /** Returns `c2 read both in 540 ms.` and what the reader found, or null if the client did not die. */
-export function readerWords({ reader }: ComparedWay): { head: string; found: string } | null {
+export function readerWords({ reader }: ProtocolRun): { head: string; found: string } | null {
   if (reader === null) return null;
   const found = listed(reader.pairs.map(([key, value]) => `${shown(key)} = ${shown(value)}`));
   return {

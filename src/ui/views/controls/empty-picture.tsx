@@ -1,6 +1,6 @@
 // The placeholder for a picture with nothing to show yet. It says what will appear, and has a button that creates it.
 
-import { runLines } from '../../actions/tools.ts';
+import { runLinesAndPlay } from '../../actions/tools.ts';
 import { Button } from '../../components/button.tsx';
 import { useLive } from '../../state/cluster/live.ts';
 import { mayOfferLines } from '../../state/lesson/referee-store.ts';
@@ -18,7 +18,7 @@ export function EmptyPicture({ lines, button, children }: Props) {
     <div className="empty-picture">
       <p>{children}</p>
       {mayOfferLines(source.world, lines) && (
-        <Button look="primary" icon="send" onClick={() => void runLines(session, lines)}>
+        <Button look="primary" icon="send" onClick={() => void runLinesAndPlay(session, lines)}>
           {button}
         </Button>
       )}

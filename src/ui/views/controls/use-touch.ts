@@ -2,8 +2,8 @@
 
 import { useMemo } from 'react';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
-import { toolTargets } from '../../actions/tool-work.ts';
-import { choose } from '../../actions/touch.ts';
+import { toolTargets } from '../../actions/tool-commands.ts';
+import { clickEntity } from '../../actions/apply-tool.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useLive } from '../../state/cluster/live.ts';
 
@@ -19,9 +19,9 @@ export function useTouch() {
   const live = useLive();
   return useMemo(
     () => ({
-      chooseNode: (node: NodeId, keep = false) => choose(live, { type: 'node', node }, keep),
+      chooseNode: (node: NodeId, keep = false) => clickEntity(live, { type: 'node', node }, keep),
       chooseRegion: (region: RegionId, keep = false) =>
-        choose(live, { type: 'region', region }, keep),
+        clickEntity(live, { type: 'region', region }, keep),
     }),
     [live],
   );

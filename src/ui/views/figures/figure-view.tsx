@@ -8,9 +8,17 @@ import {
   type ComponentType,
   type SyntheticEvent,
 } from 'react';
-import type { Figure, FigureAsk, Hue } from '../../../projections/pictures/figures/kit/figure.ts';
-import { askOf, figureStepFor, partsOf } from '../../../scenes/scene-picture.ts';
-import { figureOf, named, type FigureName } from '../../../projections/pictures/views/names.ts';
+import type {
+  FigureDef,
+  FigureOptions,
+  Hue,
+} from '../../../projections/pictures/figures/kit/figure.ts';
+import { figureRequestOf, figureStepFor, shownParts } from '../../../scenes/scene-picture.ts';
+import {
+  figureOf,
+  resolveView,
+  type FigureName,
+} from '../../../projections/pictures/views/names.ts';
 import { PictureFrame, ScrollArea } from '../../drawing/picture-frame.tsx';
 import { VerdictLine } from '../../drawing/verdict-line.tsx';
 import { expectHandle, prepareHandles } from '../../actions/lesson/scene-moves.ts';
@@ -26,7 +34,7 @@ import { useRegionShown } from '../../state/view/regions-shown.ts';
 import type { ViewProps } from '../../drawing/view-props.ts';
 import type { DrawingProps } from './kit/drawing.ts';
 import { Track, TRACK } from './kit/track.tsx';
-import { heldOf, useFacts } from './use-figure.ts';
+import { figureHandlesOf, useFacts } from './use-figure.ts';
 import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
 
 /** Below this width a figure uses its narrow layout. */
@@ -37,11 +45,11 @@ const WIDEST = 1100;
 
 interface FigureViewProps extends ViewProps {
   readonly name: FigureName;
-  readonly figure: Figure;
+  readonly figure: FigureDef;
   readonly Drawing: ComponentType<DrawingProps<never>>;
 }
 
-export function useAsk(name: FigureName): FigureAsk {
+export function useFigureOptions(name: FigureName): FigureOptions {
   const state = useScene();
   const region = useRegionShown();
   const { scene, steps, world } = state;
@@ -51,7 +59,11 @@ export function useAsk(name: FigureName): FigureAsk {
   const highlight = (world?.step ?? steps.at(-1))?.highlight;
   return useMemo(
     () => ({
-      ...askOf(named(demo).parts ?? (isOwn ? partsOf(scene, step) : []), highlight ?? [], region),
+      ...figureRequestOf(
+        resolveView(demo).parts ?? (isOwn ? shownParts(scene, step) : []),
+        highlight ?? [],
+        region,
+      ),
       isUnscripted: !isOwn,
     }),
     [demo, isOwn, scene, step, highlight, region],
@@ -59,7 +71,7 @@ export function useAsk(name: FigureName): FigureAsk {
 }
 
 /** Publishes the colors of the figure's marks, so that the lesson's text can highlight its words to match. */
-function useHues(figure: Figure, facts: unknown): void {
+function useHues(figure: FigureDef, facts: unknown): void {
   const marks = Object.entries(figure.marks).map(([word, { hue }]) => [`mark:${word}`, hue]);
   const hues = JSON.stringify({ ...Object.fromEntries(marks), ...figure.hues?.(facts) });
   useLayoutEffect(() => {
@@ -69,22 +81,21 @@ function useHues(figure: Figure, facts: unknown): void {
 }
 
 /**
- * Creates the view for a figure. Each drawing passes in its own `Figure`, so that a page downloads only the figures
+ * Creates the view for a figure. Each drawing passes in its own `FigureDef`, so that a page downloads only the figures
  * that it shows.
  */
 export const figureView =
-  (name: FigureName, figure: Figure, Drawing: FigureViewProps['Drawing']) => (props: ViewProps) => (
-    <FigureView {...props} name={name} figure={figure} Drawing={Drawing} />
-  );
+  (name: FigureName, figure: FigureDef, Drawing: FigureViewProps['Drawing']) =>
+  (props: ViewProps) => <FigureView {...props} name={name} figure={figure} Drawing={Drawing} />;
 
 function FigureView({ Drawing, figure, ...view }: FigureViewProps) {
   const { name, width, height } = view;
   const state = useScene();
-  const ask = useAsk(name);
+  const ask = useFigureOptions(name);
   const facts = useFacts(figure, ask);
   useHues(figure, facts);
   const isSecret = isQuestionOpen(state);
-  const handles = figureOf(pictureShown(state)) === name ? heldOf(state) : [];
+  const handles = figureOf(pictureShown(state)) === name ? figureHandlesOf(state) : [];
   useEffect(prepareHandles, [handles.length, state.steps]);
   const reach = ({ target }: SyntheticEvent): void => {
     const held = (target as Element).closest('[data-handle]')?.getAttribute('data-handle');

@@ -1,17 +1,17 @@
 // Hooks that compute a figure's facts (its data) at the moment shown, and the handles that the lesson step offers.
 
 import { useMemo, useState } from 'react';
-import type { Figure, FigureAsk } from '../../../projections/pictures/figures/kit/figure.ts';
+import type { FigureDef, FigureOptions } from '../../../projections/pictures/figures/kit/figure.ts';
 import { isDrawnFrom, type FigureRun } from '../../../projections/pictures/figures/kit/run.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { forkOf } from '../../../scenes/scene-try.ts';
-import { sayerOf } from '../../../scenes/scene-words.ts';
+import { sceneTextRenderer } from '../../../scenes/scene-words.ts';
 import { hasLabelList } from '../../../scenes/scene-texts.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { moveHandle } from '../../actions/lesson/scene-moves.ts';
 import { useIsPast, useLive, useStageModel, type Live } from '../../state/cluster/live.ts';
 import { tryShown, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
-import type { Held } from './kit/drawing.ts';
+import type { HandleRef } from './kit/drawing.ts';
 
 /** Follows a session's journal, and reads each record only once. */
 function recordsOf({ session, source }: Live): (world: World) => readonly JournalRecord[] {
@@ -36,7 +36,7 @@ export function useTriedRun(): FigureRun | undefined {
   return useScene(({ tried, touched }) => (touched || isPast ? undefined : tried?.run));
 }
 
-export function useFacts(figure: Figure, ask: FigureAsk): unknown {
+export function useFacts(figure: FigureDef, ask: FigureOptions): unknown {
   const live = useLive();
   const records = useMemo(() => recordsOf(live), [live]);
   const own = useStageModel(
@@ -46,15 +46,15 @@ export function useFacts(figure: Figure, ask: FigureAsk): unknown {
   const run = useTriedRun();
   const tried = useMemo(() => run && figure.facts(run, ask), [figure, run, ask]);
   // While the scene replays from its start, the figure keeps its last facts.
-  const isComing = useScene(({ scene, phase }) => scene !== null && phase === 'coming');
+  const isLoading = useScene(({ scene, phase }) => scene !== null && phase === 'coming');
   const facts = tried ?? own;
   const [last, setLast] = useState({ figure, facts });
-  if (isComing && last.figure === figure) return last.facts;
+  if (isLoading && last.figure === figure) return last.facts;
   if (last.figure !== figure || last.facts !== facts) setLast({ figure, facts });
   return facts;
 }
 
-export function heldOf(state: SceneState): Held[] {
+export function figureHandlesOf(state: SceneState): HandleRef[] {
   const { scene, steps, moves } = state;
   const tried = tryShown(state);
   if (scene === null || tried === null) return [];
@@ -69,7 +69,7 @@ export function heldOf(state: SceneState): Held[] {
       value: moves.findLast((move) => move.name === name)?.value ?? start ?? null,
       fork,
       label: (value) =>
-        sayerOf(scene, { ...steps.at(-1)?.bound, [name]: value })(
+        sceneTextRenderer(scene, { ...steps.at(-1)?.bound, [name]: value })(
           hasLabelList(label) ? (label[values.indexOf(value)] ?? '') : label,
         ),
       move: (value) => moveHandle({ name, value }),

@@ -9,7 +9,7 @@ import {
   centreOf,
   grown,
   overlaps,
-  within,
+  isWithin,
   type Box,
   type Point,
   type Segment,
@@ -35,9 +35,9 @@ export function boxOf(element: Element | Range): Box {
  * Returns an element's box. For a link, this is a small box around its midpoint. For a figure's group that contains
  * HTML, it is the box of that HTML, because the group's own box extends to the figure's corner.
  */
-function outlineOf(thing: Element): Box {
-  const wire = thing.querySelector<SVGPathElement>('.wire-hit');
-  if (wire === null) return boxOf(thing.querySelector('.figure-placed > div') ?? thing);
+function outlineOf(subject: Element): Box {
+  const wire = subject.querySelector<SVGPathElement>('.wire-hit');
+  if (wire === null) return boxOf(subject.querySelector('.figure-placed > div') ?? subject);
   const middle = wire.getPointAtLength(wire.getTotalLength() / 2);
   return around(middle.matrixTransform(wire.getScreenCTM() ?? undefined), 12);
 }
@@ -52,10 +52,10 @@ function elementsOf(ref: string, stage: Element): Element[] {
 const boxesOf = (ref: string, stage: Element): Box[] =>
   elementsOf(ref, stage)
     .map(outlineOf)
-    .filter((box) => box.width > 0 && within(around(centreOf(box), 0), boxOf(stage)));
+    .filter((box) => box.width > 0 && isWithin(around(centreOf(box), 0), boxOf(stage)));
 
 /** Returns the box around the target's first occurrence and any adjacent ones, such as the versions of a key. */
-export function thingBox(ref: string, stage: Element): Box | null {
+export function targetBox(ref: string, stage: Element): Box | null {
   const [first, ...others] = boxesOf(ref, stage);
   if (first === undefined) return null;
   return others.reduce((all, box) => {
@@ -71,10 +71,10 @@ export function thingBox(ref: string, stage: Element): Box | null {
  * Returns the box for the outline that is drawn around an action's target. The box is padded to leave room for a
  * highlight, unless the padding would make it cross text or extend beyond the picture.
  */
-export function ringAround(thing: Box, stage: Element): Box {
-  const wide = grown(thing, GAP - 1);
-  const isCrowded = wordsIn(stage).some((box) => overlaps(box, wide) && !within(box, wide));
-  return isCrowded || !within(wide, boxOf(stage)) ? grown(thing, 2) : wide;
+export function ringAround(subject: Box, stage: Element): Box {
+  const wide = grown(subject, GAP - 1);
+  const isCrowded = wordsIn(stage).some((box) => overlaps(box, wide) && !isWithin(box, wide));
+  return isCrowded || !isWithin(wide, boxOf(stage)) ? grown(subject, 2) : wide;
 }
 
 /**
@@ -88,8 +88,8 @@ export function isClickOn(ref: string, stage: Element, event: MouseEvent): boole
   // A click from the keyboard has no coordinates, so use the element's center.
   const point = around(detail === 0 ? centreOf(boxOf(target)) : event, 0);
   return (
-    elementsOf(ref, stage).some((thing) => thing.contains(target)) ||
-    boxesOf(ref, stage).some((box) => within(point, box))
+    elementsOf(ref, stage).some((subject) => subject.contains(target)) ||
+    boxesOf(ref, stage).some((box) => isWithin(point, box))
   );
 }
 
@@ -117,7 +117,7 @@ const linesIn = (stage: Element): Segment[] =>
   });
 
 /** Places a button that cannot go beside a target, at the lowest free position along the right or left edge. */
-export function spotAtEdge(size: Size, stage: Element): Point {
+export function positionAtEdge(size: Size, stage: Element): Point {
   const area = grown(boxOf(stage), -GAP);
   const corner = { x: area.x + area.width - size.width, y: area.y + area.height - size.height };
   const spots: Point[] = [];
@@ -135,15 +135,15 @@ const boxesIn = (stage: Element, selector: string): Box[] =>
  * Finds a position for the button near its target, preferably in empty space. Returns null if every position would cover
  * text, a control or a line.
  */
-export function spotBeside(thing: Box, size: Size, stage: Element): Point | null {
+export function positionBeside(subject: Box, size: Size, stage: Element): Point | null {
   // In a presentation, a button at the end of a short line would read as part of the sentence.
-  const kept = [...wordsIn(stage), ...boxesIn(stage, `${CONTROLS}, .present-words`)];
+  const avoided = [...wordsIn(stage), ...boxesIn(stage, `${CONTROLS}, .present-words`)];
   // A shape that contains the target is background, so the button may cover it.
-  const shapes = boxesIn(stage, SHAPES).filter((box) => !within(thing, box));
-  const sides = beside(grown(thing, GAP / 2, GAP), 'above', 'below', 'right', 'left');
-  const near = inside(grown(thing, size.width + GAP, REACH));
+  const shapes = boxesIn(stage, SHAPES).filter((box) => !isWithin(subject, box));
+  const sides = beside(grown(subject, GAP / 2, GAP), 'above', 'below', 'right', 'left');
+  const near = inside(grown(subject, size.width + GAP, REACH));
   const corners = beside(
-    grown(thing, GAP / 2),
+    grown(subject, GAP / 2),
     'above-right',
     'above-left',
     'below-right',
@@ -151,13 +151,13 @@ export function spotBeside(thing: Box, size: Size, stage: Element): Point | null
   );
   const lines = linesIn(stage);
   return (
-    new Placer(boxOf(stage), [thing, ...kept, ...shapes], lines).place(
+    new Placer(boxOf(stage), [subject, ...avoided, ...shapes], lines).place(
       [size],
       either(sides, near, corners),
     ) ??
-    new Placer(boxOf(stage), kept, lines).place(
+    new Placer(boxOf(stage), avoided, lines).place(
       [size],
-      either(inside(grown(thing, -4)), sides, near),
+      either(inside(grown(subject, -4)), sides, near),
     )
   );
 }

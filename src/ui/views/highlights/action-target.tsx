@@ -3,8 +3,8 @@
 
 import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { equalPlain } from '../../../base/plain.ts';
-import { doAction } from '../../actions/lesson/talk-steps.ts';
-import { useTalk } from '../../actions/lesson/talk.ts';
+import { doAction } from '../../actions/lesson/presentation-steps.ts';
+import { usePresentation } from '../../actions/lesson/presentation.ts';
 import { poll } from '../../clock/timers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 import { Icon } from '../../components/icon.tsx';
@@ -15,17 +15,24 @@ import { useIsPast } from '../../state/cluster/live.ts';
 import { tryShown, useScene } from '../../state/lesson/scene-store.ts';
 import { actionAwaited, type ShownAction } from '../../state/lesson/step-action.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
-import { boxOf, isClickOn, ringAround, spotAtEdge, spotBeside, thingBox } from './action-place.ts';
+import {
+  boxOf,
+  isClickOn,
+  ringAround,
+  positionAtEdge,
+  positionBeside,
+  targetBox,
+} from './action-place.ts';
 
 /** The target can move without notice, so its position is polled at this interval. */
-const LOOK_MS = 200;
+const POLL_MS = 200;
 const DOUBLE_CLICK_MS = 500;
 
 export function ActionTarget({ isAlone }: { readonly isAlone: boolean }): ReactNode {
   const state = useScene();
   const isPast = useIsPast();
-  const isTalk = useRoute(({ present }) => present === true);
-  const hasChosen = useTalk(({ chosen }) => chosen !== null) && isTalk && state.asking;
+  const isPresented = useRoute(({ present }) => present === true);
+  const hasChosen = usePresentation(({ chosen }) => chosen !== null) && isPresented && state.asking;
   const action = actionAwaited({ ...state, predicted: state.predicted || hasChosen });
   // After a handle moves, the picture shows a different run from the one that the action belongs to.
   if (action === null || isPast || state.moves.length > 0 || state.pointed.length > 0) return null;
@@ -42,16 +49,16 @@ function Target({ label, icon, on, isAlone }: ShownAction & { readonly isAlone: 
   const ref = useRef<HTMLDivElement>(null);
   const [{ ring, button }, setPlaces] = useState<Places>({ ring: null, button: null });
   useLayoutEffect(() => {
-    const look = (): void => {
+    const measure = (): void => {
       const found = placesOf(on, ref.current, isAlone);
       setPlaces((before) => (equalPlain(before, found) ? before : found));
     };
-    look();
-    return poll(LOOK_MS, look);
+    measure();
+    return poll(POLL_MS, measure);
   }, [on, isAlone]);
   useEffect(() => {
     const stage = ref.current?.closest('.stage');
-    return on !== null && stage ? listenToThing(on, stage) : undefined;
+    return on !== null && stage ? listenToTarget(on, stage) : undefined;
   }, [on]);
   return (
     <div className="step-target" ref={ref}>
@@ -72,17 +79,18 @@ function Target({ label, icon, on, isAlone }: ShownAction & { readonly isAlone: 
 function placesOf(on: string | null, layer: HTMLElement | null, isAlone: boolean): Places {
   const stage = layer?.closest('.stage');
   const button = layer?.querySelector('button');
-  const thing = on !== null && stage ? thingBox(on, stage) : null;
+  const entity = on !== null && stage ? targetBox(on, stage) : null;
   if (!layer || !stage || !button) return { ring: null, button: null };
   const corner = boxOf(layer);
   const local = ({ x, y }: Point): Point => ({
     x: Math.round(x - corner.x),
     y: Math.round(y - corner.y),
   });
-  const ring = thing && ringAround(thing, stage);
+  const ring = entity && ringAround(entity, stage);
   const size = { width: button.offsetWidth, height: button.offsetHeight };
   const spot =
-    (thing && spotBeside(thing, size, stage)) ?? (isAlone ? spotAtEdge(size, stage) : null);
+    (entity && positionBeside(entity, size, stage)) ??
+    (isAlone ? positionAtEdge(size, stage) : null);
   return { ring: ring && { ...ring, ...local(ring) }, button: spot && local(spot) };
 }
 
@@ -112,11 +120,12 @@ function isTaken(on: string): boolean {
   );
 }
 
-function listenToThing(on: string, stage: Element): () => void {
+function listenToTarget(on: string, stage: Element): () => void {
   let from: Point | null = null;
   const onClick = (event: MouseEvent): void => {
     const isDrag = event.detail > 0 && from !== null && !isStill(from, event);
-    if (isDrag || isTaken(on) || useTalk.getState().black || !isClickOn(on, stage, event)) return;
+    if (isDrag || isTaken(on) || usePresentation.getState().black || !isClickOn(on, stage, event))
+      return;
     event.stopPropagation();
     act();
   };

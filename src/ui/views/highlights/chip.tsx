@@ -1,15 +1,15 @@
 // Renders a phrase in a lesson's text as a chip, in the color of the entity that it names in the picture.
 
-import type { Stretch } from '../../../scenes/scene-words.ts';
+import type { SceneTextSpan } from '../../../scenes/scene-words.ts';
 import { unbroken } from '../../drawing/words.ts';
-import { lighting, useMarks } from '../../state/selection/marks-store.ts';
+import { highlightOnHover, useMarks } from '../../state/selection/marks-store.ts';
 import { lengthInLetters } from '../../../language/text-width.ts';
 
 /** A chip of up to this many characters stays on one line. */
 const SHORT = 18;
 
 /** A phrase without a mark is rendered as plain text. */
-export function Chip({ stretch: { text, ref } }: { readonly stretch: Stretch }) {
+export function Chip({ stretch: { text, ref } }: { readonly stretch: SceneTextSpan }) {
   const { lit, hues } = useMarks();
   if (ref === null) return text;
   return (
@@ -19,7 +19,7 @@ export function Chip({ stretch: { text, ref } }: { readonly stretch: Stretch }) 
       data-short={lengthInLetters(text) <= SHORT || undefined}
       data-tone={hues[ref] ?? 'ink'}
       data-lit={lit === ref || undefined}
-      {...lighting(ref)}
+      {...highlightOnHover(ref)}
     >
       {unbroken(text)}
     </mark>

@@ -3,14 +3,14 @@
 // Untranslated file: its strings are CSS.
 
 import { useEffect } from 'react';
-import { targetOf } from '../../actions/thing-element.ts';
-import { later } from '../../components/later.ts';
-import { leaveOut, Loading } from '../../components/loading.tsx';
+import { targetOf } from '../../actions/entity-element.ts';
+import { lazily } from '../../components/lazy-component.ts';
+import { renderNothing, Loading } from '../../components/loading.tsx';
 import { useMarks } from '../../state/selection/marks-store.ts';
 import { highlightShown, useScene } from '../../state/lesson/scene-store.ts';
 import { selectorOf } from './mark-places.ts';
 
-const ActionTarget = later(() => import('./action-target.tsx'), 'ActionTarget');
+const ActionTarget = lazily(() => import('./action-target.tsx'), 'ActionTarget');
 
 /** A link gets thicker, and everything else gets an outline. */
 const MARKED = `outline: 3px solid var(--mark, var(--ink)); outline-offset: var(--mark-offset, 1px); --wire: 5px;`;
@@ -28,8 +28,8 @@ function chipFor(target: Element): string | null {
     const selector = selectorOf(ref);
     return selector === null ? [] : [{ ref, selector }];
   });
-  for (let thing: Element | null = target; thing !== null; thing = thing.parentElement) {
-    const chip = chips.find(({ selector }) => thing.matches(selector));
+  for (let entity: Element | null = target; entity !== null; entity = entity.parentElement) {
+    const chip = chips.find(({ selector }) => entity.matches(selector));
     if (chip !== undefined) return chip.ref;
   }
   // A store's header and cards are drawn on top of its frame, but are not its children.
@@ -63,7 +63,7 @@ export function SceneMarks({ isAlone = false }) {
   return (
     <>
       <Highlights />
-      <Loading failed={leaveOut}>{hasAction && <ActionTarget isAlone={isAlone} />}</Loading>
+      <Loading failed={renderNothing}>{hasAction && <ActionTarget isAlone={isAlone} />}</Loading>
     </>
   );
 }

@@ -2,16 +2,16 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { replicasOf } from '../../../projections/topics/cluster/questions.ts';
-import { insideOf, type Inside } from '../../../projections/pictures/inside/inside.ts';
+import { replicasOf } from '../../../projections/topics/cluster/selectors.ts';
+import { insideOf, type ReplicaInside } from '../../../projections/pictures/inside/inside.ts';
 import { timeLeft } from '../../../projections/pictures/cluster/cards.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { heldRegions } from '../../../projections/pictures/inside/held-regions.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { standingWord } from '../../../projections/topics/raft/replica-words.ts';
+import { roleLabel } from '../../../projections/topics/raft/replica-words.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { showRegion, showWholeCluster } from '../../actions/table/one-region-actions.ts';
-import { give } from '../../actions/touch.ts';
+import { issueAll } from '../../actions/apply-tool.ts';
 import { Button } from '../../components/button.tsx';
 import { Choice } from '../../components/choice.tsx';
 import { lookInside } from '../../actions/open-inside.ts';
@@ -70,7 +70,7 @@ export function InsideView({ width, height, scale }: ViewProps): ReactNode {
       ) : (
         <StoreCard look={inside.isDown ? 'down' : 'follower'} className="inside-store">
           <PictureVerdict verdict={inside.verdict} />
-          <Head inside={inside} choose={choose} isLessons={isLessons} />
+          <InsideHeader inside={inside} choose={choose} isLessons={isLessons} />
           {inside.nothing === null ? (
             <>
               <Memory inside={inside} />
@@ -97,18 +97,18 @@ function regionChoices(world: World, store: NodeId, open: RegionId): RegionChoic
   const held = heldRegions(world, store).map(({ region, keys, standing }): RegionChoice => [
     `${region}`,
     [t('Region {region}', { region }), keys].filter(Boolean).join(' · '),
-    standingWord(standing),
+    roleLabel(standing),
   ]);
   if (held.some(([id]) => id === `${open}`)) return held;
   return [[`${open}`, t('Region {region}', { region: open }), t('no replica')], ...held];
 }
 
-function Head({
+function InsideHeader({
   inside,
   choose,
   isLessons,
 }: {
-  readonly inside: Inside;
+  readonly inside: ReplicaInside;
   readonly choose: (store: NodeId) => void;
   readonly isLessons: boolean;
 }): ReactNode {
@@ -139,7 +139,7 @@ function Head({
         <Button
           look="small"
           icon={isDown ? 'restart' : 'kill'}
-          onClick={() => give(live, [{ type: isDown ? 'restart' : 'kill', node: store }])}
+          onClick={() => issueAll(live, [{ type: isDown ? 'restart' : 'kill', node: store }])}
         >
           {isDown ? t('Restart {name}', { name }) : t('Cut {name}’s power', { name })}
         </Button>
@@ -160,7 +160,7 @@ function Head({
   );
 }
 
-function Memory({ inside }: { readonly inside: Inside }): ReactNode {
+function Memory({ inside }: { readonly inside: ReplicaInside }): ReactNode {
   return (
     <div className="inside-box inside-memory" data-names="mark:memory">
       <h3>
@@ -175,7 +175,7 @@ function Memory({ inside }: { readonly inside: Inside }): ReactNode {
   );
 }
 
-function Timer({ inside: { store, region } }: { readonly inside: Inside }): ReactNode {
+function Timer({ inside: { store, region } }: { readonly inside: ReplicaInside }): ReactNode {
   const time = useStageModel(
     (world, now) => {
       const replica = world.replicas[store]?.[region];

@@ -10,7 +10,7 @@ import {
   linkWords,
   rowlessWords,
   unlistedWords,
-  type Inside,
+  type ReplicaInside,
 } from '../../../projections/pictures/inside/inside.ts';
 import type { Durability } from '../../../projections/pictures/inside/replica-disk.ts';
 import type { KeyState } from '../../../projections/pictures/cluster/parts.ts';
@@ -24,7 +24,7 @@ import { drawLinks, revealLinked, revealRow } from './links.ts';
 type Picked = number | string | null;
 
 interface Props {
-  readonly inside: Inside;
+  readonly inside: ReplicaInside;
   /** The first row of this encoded key starts open. */
   readonly sought: Bytes | undefined;
   readonly width: number;
@@ -36,7 +36,7 @@ export function OnDisk({ inside, sought, width }: Props): ReactNode {
   const [picked, setPicked] = useState<Picked>(
     rows.find(({ bound }) => bound === sought)?.id ?? null,
   );
-  const pick = (thing: Picked): void => setPicked(thing === picked ? null : thing);
+  const pick = (entity: Picked): void => setPicked(entity === picked ? null : entity);
   const open = rows.find(({ id }) => id === picked);
   const named = useScene((state) => highlightShown(state).find((ref) => ref.startsWith('entry:')));
   // Until something is selected, the lines follow the entry that a lesson names, or else the newest that has a row.
@@ -62,9 +62,9 @@ export function OnDisk({ inside, sought, width }: Props): ReactNode {
   );
   useLayoutEffect(() => {
     // Scroll only when one of these changes, so that the lists otherwise stay where the user left them.
-    const occasion = [entry?.index, linked[0]?.id, picked, log.at(-1)?.index, width].join();
-    if (occasion !== revealed.current) revealLinked(root.current, picked === null);
-    revealed.current = occasion;
+    const scrollKey = [entry?.index, linked[0]?.id, picked, log.at(-1)?.index, width].join();
+    if (scrollKey !== revealed.current) revealLinked(root.current, picked === null);
+    revealed.current = scrollKey;
     drawLinks(root.current);
   });
   useLayoutEffect(() => {

@@ -5,7 +5,7 @@ import { equalPlain } from '../../../base/plain.ts';
 import { mapRegions, regionAt } from '../../../projections/topics/cluster/region-map.ts';
 import { replicaHighlighted, storeToOpen } from '../../../projections/pictures/inside/inside.ts';
 import type {
-  ReplicaAsked,
+  ReplicaQuery,
   ReplicaDisk,
 } from '../../../projections/pictures/inside/replica-disk.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
@@ -17,32 +17,32 @@ import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { postpone } from '../../clock/timers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 
-interface Chosen {
-  readonly asked: ReplicaAsked;
+interface ReplicaChoice {
+  readonly asked: ReplicaQuery;
   readonly choose: (store: NodeId) => void;
   /** Whether a lesson step chose this picture, in which case there are no links to the Region or cluster. */
   readonly isLessons: boolean;
 }
 
 /** A lesson step names the replica through its highlights. Otherwise the URL does, or else the action that opened the view. */
-export function useReplica(): Chosen {
+export function useReplica(): ReplicaChoice {
   const highlight = useScene(highlightShown).join(' ');
   const isOfStep = useScene(pictureShown) === 'inside';
   const isLessons = useRoute(({ tools }) => tools !== true) && isOfStep;
   const address = useRoute((route) => (route.screen === 'bench' ? route.replica : undefined));
-  const wanted = useViewer((viewer) => viewer.inside);
+  const request = useViewer((viewer) => viewer.inside);
   const [switched, setSwitched] = useState({ highlight: '', store: '' });
-  const around = isLessons ? undefined : wanted?.key;
+  const around = isLessons ? undefined : request?.key;
   const asked = useModel(
-    (world, _now, focus): ReplicaAsked => {
-      const [, store = wanted?.store, named] = /^(s\d+)-r(\d+)$/.exec(address ?? '') ?? [];
+    (world, _now, focus): ReplicaQuery => {
+      const [, store = request?.store, named] = /^(s\d+)-r(\d+)$/.exec(address ?? '') ?? [];
       const home = store === undefined && around ? regionAt(mapRegions(world), around) : null;
       const step = replicaHighlighted(world, highlight.split(' '), focus);
       const region = isLessons ? step.region : Number(named ?? home ?? focus);
       const ofStep = (switched.highlight === highlight && switched.store) || step.store;
       return { store: (isLessons ? ofStep : store) ?? storeToOpen(world, region), region, around };
     },
-    [address, wanted, highlight, isLessons, switched],
+    [address, request, highlight, isLessons, switched],
   );
   // Save the choice, so that the view stays on a leader that dies.
   useEffect(() => {
@@ -60,10 +60,10 @@ export function useReplica(): Chosen {
 }
 
 /** The pause between two reads is twice as long as the last one took, within these limits, to spare the conductor's worker. */
-const REST_MS = { least: 30, most: 1000 };
+const PAUSE_MS = { least: 30, most: 1000 };
 
 /** Returns null until the first result. Each new result replaces the last, so the picture never goes blank. */
-export function useReplicaDisk(asked: ReplicaAsked): ReplicaDisk | null {
+export function useReplicaDisk(asked: ReplicaQuery): ReplicaDisk | null {
   const { session, source } = useLive();
   const [disk, setDisk] = useState<ReplicaDisk | null>(null);
   const [caught, setCaught] = useState<{ readonly error: unknown } | null>(null);
@@ -71,7 +71,7 @@ export function useReplicaDisk(asked: ReplicaAsked): ReplicaDisk | null {
     let isBusy = false;
     let isOver = false;
     let last = '';
-    const look = async (): Promise<void> => {
+    const load = async (): Promise<void> => {
       const { history, world } = source;
       const cut = { at: Math.max(world.at, Math.floor(source.shownAt())), records: world.records };
       const moment = [history, cut.at, cut.records].join();
@@ -81,12 +81,15 @@ export function useReplicaDisk(asked: ReplicaAsked): ReplicaDisk | null {
       const found = await session.inside(asked, cut);
       if (!isOver && found !== null && history === source.history)
         setDisk((before) => (equalPlain(before, found) ? before : found));
-      const rest = Math.min(REST_MS.most, Math.max(REST_MS.least, 2 * (wallClock.now() - started)));
+      const rest = Math.min(
+        PAUSE_MS.most,
+        Math.max(PAUSE_MS.least, 2 * (wallClock.now() - started)),
+      );
       await new Promise<void>((resolve) => postpone(rest, resolve));
       isBusy = false;
       follow();
     };
-    const follow = (): void => void look().catch((error: unknown) => setCaught({ error }));
+    const follow = (): void => void load().catch((error: unknown) => setCaught({ error }));
     follow();
     const stop = source.subscribe(follow);
     return () => {

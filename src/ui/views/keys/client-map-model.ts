@@ -3,17 +3,21 @@
 
 import { t } from '../../../language/translate.ts';
 import { isPdGroup, pdLeader } from '../../../projections/topics/cluster/pd-group.ts';
-import { isAlive } from '../../../projections/topics/cluster/questions.ts';
+import { isAlive } from '../../../projections/topics/cluster/selectors.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import {
   orderedMap,
-  rangeWords,
+  intervalNotation,
   type MapEntry,
   type MapKey,
 } from '../../../projections/topics/pd/ordered-map.ts';
 import { endsOf } from '../../../projections/pictures/cluster/rows.ts';
 import { rangeName } from '../../../projections/topics/cluster/region-map.ts';
-import type { CachedRegion, Operation, Try } from '../../../projections/state/clients.ts';
+import type {
+  ClientCacheEntry,
+  Operation,
+  CallAttempt,
+} from '../../../projections/state/clients.ts';
 import { capital, clock, nodeName, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { answerWords } from '../../../projections/topics/clients/outcome-words.ts';
@@ -22,7 +26,7 @@ import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { regionHolds, regionsOverlap, type Region } from '../../../tikv/raftstore/region.ts';
 
-export interface Described {
+export interface RegionDescription {
   readonly id: RegionId;
   /** The picture shows the range in words (`name`), and the text version shows it as an interval (`range`). */
   readonly name: string;
@@ -32,39 +36,39 @@ export interface Described {
   readonly leader: NodeId | null;
 }
 
-export interface TrueRegion extends Described {
+export interface ActualRegion extends RegionDescription {
   readonly from: string | null;
   /** A few of the Region's keys, including the requested one, and the number of others. */
   readonly keys: readonly MapEntry[];
   readonly more: number;
 }
 
-export interface CacheEntry extends Described {
+export interface CacheEntry extends RegionDescription {
   readonly state: 'same' | 'out of date' | 'wrong leader';
   /** The row numbers of the first and last actual Regions that the entry overlaps. */
   readonly rows: readonly [number, number];
 }
 
-export interface Call {
+export interface RoutedCall {
   readonly kind: 'request' | 'failure' | 'outcome';
   readonly head: string;
   readonly detail: string;
   /** The row of the Region that the call went to or came from, or null if that Region no longer exists. */
   readonly row: number | null;
   /** The Regions returned with a rejection. */
-  readonly regions?: readonly Pick<Described, 'id' | 'name' | 'range'>[];
+  readonly regions?: readonly Pick<RegionDescription, 'id' | 'name' | 'range'>[];
 }
 
 export interface ClientMap {
   readonly client: NodeId;
   readonly isUp: boolean;
-  readonly regions: readonly TrueRegion[];
+  readonly regions: readonly ActualRegion[];
   readonly cache: readonly CacheEntry[];
   readonly pdKnows: string;
   readonly lookup: string;
   /** The key of the newest request, and the row of the Region that actually holds it. */
   readonly sought: (MapKey & { readonly row: number; readonly op: number }) | null;
-  readonly calls: readonly Call[];
+  readonly calls: readonly RoutedCall[];
 }
 
 /** The fewer Regions there are, the more keys each has room for. */
@@ -84,7 +88,7 @@ export function clientMapOf(world: World, client: NodeId, hasEpoch = true): Clie
     operation && last && row >= 0
       ? ({ space, key: last.key, row, op: operation.op } as const)
       : null;
-  const regions = map.map(({ entries, ...region }, i): TrueRegion => {
+  const regions = map.map(({ entries, ...region }, i): ActualRegion => {
     const place = i === sought?.row ? entries.findIndex(({ key }) => key === sought.key) : 0;
     // The count of the remaining keys takes up one key's slot.
     const room = keysShown(map.length) - Number(entries.length > keysShown(map.length));
@@ -94,11 +98,11 @@ export function clientMapOf(world: World, client: NodeId, hasEpoch = true): Clie
     const version = described[i]?.epoch.version ?? 0;
     const more = entries.length - keys.length;
     const name = rangeName(region);
-    const range = rangeWords(region);
+    const range = intervalNotation(region);
     return { id, from, name, range, version, leader, keys, more };
   });
   const rowOf = new Map(regions.map(({ id }, i) => [id, i]));
-  const entryOf = ({ region, leader }: CachedRegion): CacheEntry => {
+  const entryOf = ({ region, leader }: ClientCacheEntry): CacheEntry => {
     const own = rowOf.get(region.id) ?? -1;
     const real = regions[own];
     const { version } = region.epoch;
@@ -130,7 +134,7 @@ export function clientMapOf(world: World, client: NodeId, hasEpoch = true): Clie
 const named = (world: World, region: Region) => ({
   id: region.id,
   name: rangeName(endsOf(world, region)),
-  range: rangeWords(endsOf(world, region)),
+  range: intervalNotation(endsOf(world, region)),
 });
 
 /** The newest operation that has called a store, unless the map has changed since it ended. */
@@ -143,7 +147,7 @@ function newestRouted(world: World, client: NodeId): Operation | undefined {
 }
 
 /** The newest call, preceded by the failed calls that it retries. */
-function retriesOf(tries: readonly Try[]): Try[] {
+function retriesOf(tries: readonly CallAttempt[]): CallAttempt[] {
   const last = tries.at(-1);
   const alike = tries.filter(({ type, key }) => type === last?.type && key === last.key);
   return alike.slice(alike.findLastIndex((each) => each !== last && !each.failure) + 1);
@@ -174,7 +178,7 @@ function lookupWords(world: World, client: NodeId): string {
     : t('{client} last asked PD at {time} s', { client, time: clock(asked) });
 }
 
-function requestOf({ request }: Operation, tried: Try): string {
+function requestOf({ request }: Operation, tried: CallAttempt): string {
   const key = keyWord(tried.key) + (request.type === 'put' ? ` = ${shown(request.value)}` : '');
   const verbs: Readonly<Record<string, string>> = {
     get: t('Read {key}', { key }),
@@ -196,9 +200,9 @@ function callsOf(
   operation: Operation,
   rowOf: ReadonlyMap<RegionId, number>,
   hasEpoch: boolean,
-): Call[] {
+): RoutedCall[] {
   const tries = retriesOf(operation.tries ?? []);
-  const calls = tries.slice(-2).flatMap((tried): Call[] => {
+  const calls = tries.slice(-2).flatMap((tried): RoutedCall[] => {
     const { region, version, store, call } = tried;
     const row = rowOf.get(region) ?? null;
     const isHeld = world.flights.some(
@@ -209,7 +213,7 @@ function callsOf(
       '{held, select, true {held on its way } other {}}to {store}: Region {region}{hasEpoch, select, true {, epoch {version}} other {}}',
       { held: String(isHeld), store: nodeName(store), region, version, hasEpoch },
     );
-    const request: Call = { kind: 'request', head: requestOf(operation, tried), detail, row };
+    const request: RoutedCall = { kind: 'request', head: requestOf(operation, tried), detail, row };
     const failure = failureOf(world, tried);
     return failure === null ? [request] : [request, { kind: 'failure', row, ...failure }];
   });
@@ -230,8 +234,8 @@ function callsOf(
 
 function failureOf(
   world: World,
-  { failure, store, state }: Try,
-): Pick<Call, 'head' | 'detail' | 'regions'> | null {
+  { failure, store, state }: CallAttempt,
+): Pick<RoutedCall, 'head' | 'detail' | 'regions'> | null {
   if (failure === undefined) return null;
   const name = nodeName(store);
   switch (failure.type) {

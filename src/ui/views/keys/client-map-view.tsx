@@ -7,14 +7,14 @@ import {
   type FormEvent,
   type ReactNode,
 } from 'react';
-import { printWish } from '../../../lab/commands/print-wish.ts';
+import { printTry } from '../../../lab/commands/print-try-request.ts';
 import { t } from '../../../language/translate.ts';
 
 import type { MapKey } from '../../../projections/topics/pd/ordered-map.ts';
 import { nodeName, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
-import { runLines } from '../../actions/tools.ts';
+import { runLinesAndPlay } from '../../actions/tools.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { sentence } from '../../components/sentence.tsx';
@@ -28,19 +28,19 @@ import {
   keyWord,
   type CacheEntry,
   type ClientMap,
-  type Described,
-  type TrueRegion,
+  type RegionDescription,
+  type ActualRegion,
 } from './client-map-model.ts';
 import {
   KeyField,
   RunButton,
   ScrollingList,
   useChoice,
-  useSight,
+  useScrollWindow,
   type PictureProps,
 } from './picture-parts.tsx';
 import { Leads, NamedRegion } from './region-parts.tsx';
-import { useSaying } from '../../state/selection/view-words.ts';
+import { useHeadline } from '../../state/selection/view-words.ts';
 import { clientMapVerdict } from './client-map-verdict.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 
@@ -125,11 +125,11 @@ export function ClientMapView(props: PictureProps): ReactNode {
   const { sought, regions, calls } = model;
   const { wide, low, isBrief, type, pitch, least } = measuresOf(props, model);
   const verdict = clientMapVerdict(model);
-  useSaying({ what: verdict.parts.map(({ text }) => text).join(''), then: cacheWords(model) });
+  useHeadline({ what: verdict.parts.map(({ text }) => text).join(''), then: cacheWords(model) });
   const home = sought?.row ?? 0;
   // An outcome goes in the same row as the call that it answers.
   const callRows = calls.map(({ row }, i) => row ?? calls[i - 1]?.row ?? home);
-  const sight = useSight(
+  const scroll = useScrollWindow(
     props.height,
     sought && [
       home * pitch,
@@ -137,7 +137,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
     ],
     `${client} ${sought?.op} ${calls.length} ${props.height}`,
   );
-  const shows = (from: number, to = from): boolean => sight.shows(from * pitch, (to + 4) * pitch);
+  const shows = (from: number, to = from): boolean => scroll.shows(from * pitch, (to + 4) * pitch);
   const cells = cellsOf(model).filter(({ from, to }) => shows(from, to));
   const firstKey = regions.flatMap(({ keys }) => keys)[0] ?? { space: 'raw' as const, key: 'ann' };
   const numbers = [...calls.keys()];
@@ -162,7 +162,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
         <p>{sentence('<strong>The true map</strong> on the stores')}</p>
       </div>
       <ScrollingList
-        sight={sight}
+        sight={scroll}
         name={t('Both maps')}
         style={{ minHeight: least, gridTemplateRows }}
       >
@@ -175,7 +175,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
             >
               {entries.length === 0 && <p className="routes-unknown">{t('not known yet')}</p>}
               {entries.map((entry) => (
-                <Cached key={`${entry.id} ${entry.version}`} entry={entry} model={model} />
+                <CachedRegionBox key={`${entry.id} ${entry.version}`} entry={entry} model={model} />
               ))}
             </li>
           ))}
@@ -185,7 +185,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
             (region, row) =>
               shows(row) && (
                 <li key={region.id} style={rowsOf(row)} data-aside={row !== home || undefined}>
-                  <Real
+                  <ActualRegionBox
                     region={region}
                     row={row}
                     model={model}
@@ -251,7 +251,7 @@ const Directory = ({ model }: { model: ClientMap }): ReactNode => (
 );
 
 /** Shows what a map records about a Region besides its key range: the leader and the epoch. */
-function Route({ region, isTrue }: { region: Described; isTrue?: boolean }): ReactNode {
+function Route({ region, isTrue }: { region: RegionDescription; isTrue?: boolean }): ReactNode {
   const { id, leader, version } = region;
   const hasEpoch = !useIsAhead('mark:epoch');
   return (
@@ -268,7 +268,7 @@ function Route({ region, isTrue }: { region: Described; isTrue?: boolean }): Rea
   );
 }
 
-function Cached({ entry, model }: { entry: CacheEntry; model: ClientMap }): ReactNode {
+function CachedRegionBox({ entry, model }: { entry: CacheEntry; model: ClientMap }): ReactNode {
   const { sought, client, regions } = model;
   const { rows, state, id, name } = entry;
   // Untranslated: this is a state.
@@ -302,14 +302,19 @@ function Cached({ entry, model }: { entry: CacheEntry; model: ClientMap }): Reac
   );
 }
 
-interface RealProps {
-  readonly region: TrueRegion;
+interface ActualRegionProps {
+  readonly region: ActualRegion;
   readonly row: number;
   readonly model: ClientMap;
   readonly onPick: ((key: MapKey) => void) | null;
 }
 
-function Real({ region, row, model: { sought, cache }, onPick }: RealProps): ReactNode {
+function ActualRegionBox({
+  region,
+  row,
+  model: { sought, cache },
+  onPick,
+}: ActualRegionProps): ReactNode {
   const { id, name, from, keys, more } = region;
   const isCut = from !== null && cache.some(({ rows }) => rows[0] < row && row <= rows[1]);
   return (
@@ -381,11 +386,11 @@ interface ToolsProps extends ReturnType<typeof useClient> {
 function Tools({ clients, client, choose, picked, pick }: ToolsProps) {
   const session = useSession();
   const { key, space } = picked;
-  const read = [printWish({ type: 'request', client, request: { type: 'get', key } })];
-  const split = [printWish({ type: 'split', key })];
+  const read = [printTry({ type: 'request', client, request: { type: 'get', key } })];
+  const split = [printTry({ type: 'split', key })];
   const onSubmit = (event: FormEvent) => {
     event.preventDefault();
-    void runLines(session, read);
+    void runLinesAndPlay(session, read);
   };
   return (
     <form className="routes-tools" onSubmit={onSubmit}>

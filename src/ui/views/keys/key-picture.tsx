@@ -41,7 +41,7 @@ export function KeyPicture({ View, ...view }: KeyPictureProps) {
   const tools = useRoute((route) => !inScene || route.tools === true) && !wall;
   return (
     <PictureFrame view={view} className="keys">
-      {tools && <KeysHead name={view.name} />}
+      {tools && <KeysHeader name={view.name} />}
       <Loading>
         <View {...view} question={question} step={step} tools={tools} wall={wall} />
       </Loading>
@@ -49,7 +49,7 @@ export function KeyPicture({ View, ...view }: KeyPictureProps) {
   );
 }
 
-function KeysHead({ name }: { readonly name: ViewName }) {
+function KeysHeader({ name }: { readonly name: ViewName }) {
   const { phone } = useScreenKind();
   const { keys, regions } = useModel(orderedMap);
   const choices = keysSwitch(name);

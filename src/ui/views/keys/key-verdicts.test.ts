@@ -24,7 +24,7 @@ async function verdictsOf(source: SceneSource, verdict: (world: World) => Figure
   let world: World | null = null;
   await playScene(scene, {
     onRecord: (lab) => void (world = lab.world),
-    told: (step) => {
+    onStep: (step) => {
       if (step.ok) said[step.id] = textOf(verdict(must(world, 'a world')));
     },
   });

@@ -4,15 +4,18 @@ import { rich } from '../../../language/translate.ts';
 import { verdict, type FigureVerdict } from '../../../projections/pictures/figures/kit/figure.ts';
 import type { MapRegion, OrderedMap } from '../../../projections/topics/pd/ordered-map.ts';
 import { nodeNames, shown } from '../../../projections/state/format.ts';
-import type { Walk } from './map-model.ts';
+import type { IteratorWalk } from './map-model.ts';
 
 /** Returns the Regions that a scan contacts from its start to its last key, including any in which it finds nothing. */
-export function regionsAsked({ regions }: OrderedMap, { start, visited }: Walk): MapRegion[] {
+export function regionsAsked(
+  { regions }: OrderedMap,
+  { start, visited }: IteratorWalk,
+): MapRegion[] {
   const placeOf = ({ id }: MapRegion) => regions.findIndex((each) => each.id === id);
   return regions.slice(placeOf(start.region), placeOf((visited.at(-1) ?? start).region) + 1);
 }
 
-export function mapVerdict(map: OrderedMap, walk: Walk | null): FigureVerdict {
+export function mapVerdict(map: OrderedMap, walk: IteratorWalk | null): FigureVerdict {
   if (walk === null)
     return verdict(
       rich(

@@ -2,11 +2,11 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { orderedMap, rangeWords } from '../../../projections/topics/pd/ordered-map.ts';
+import { orderedMap, intervalNotation } from '../../../projections/topics/pd/ordered-map.ts';
 import { nodeName, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { sentence } from '../../components/sentence.tsx';
-import { clientMapOf, type Described } from './client-map-model.ts';
+import { clientMapOf, type RegionDescription } from './client-map-model.ts';
 import { rowsOnDiskModel } from './rows-on-disk-model.ts';
 import type { TextProps } from '../../drawing/view-props.ts';
 import { TextBoxes, TextLines, type TextBox } from '../../drawing/text-boxes.tsx';
@@ -15,7 +15,7 @@ const boxed =
   (boxesOf: (world: World) => TextBox[]) =>
   ({ question }: TextProps): ReactNode => <TextBoxes boxes={boxesOf(question.world)} />;
 
-const regionLine = ({ id, range, version, leader }: Described): string =>
+const regionLine = ({ id, range, version, leader }: RegionDescription): string =>
   leader === null
     ? t('Region {id} {range}, epoch {version}', { id, range, version })
     : t('Region {id} {range}, epoch {version}, {leader} leads', {
@@ -40,7 +40,7 @@ export const ClientMapText = boxed((world) => {
 export const MapText = boxed((world) =>
   orderedMap(world).regions.map((region): TextBox => [
     t('Region {id}', { id: region.id }),
-    rangeWords(region),
+    intervalNotation(region),
     region.entries.map(({ key, value }) => `${shown(key)} = ${shown(value)}`),
   ]),
 );

@@ -41,26 +41,26 @@ export function newestScan(world: World): (Cursor & { readonly op: number }) | n
   return null;
 }
 
-export interface Row extends MapKey {
+export interface MapRow extends MapKey {
   /** Null if the key was sought but is not stored. */
   readonly entry: MapEntry | null;
   readonly region: MapRegion;
   readonly y: number;
 }
 
-export interface Band {
+export interface MapBand {
   readonly region: MapRegion;
   readonly y: number;
   readonly height: number;
 }
 
 export interface MapLayout {
-  readonly rows: readonly Row[];
-  readonly bands: readonly Band[];
+  readonly rows: readonly MapRow[];
+  readonly bands: readonly MapBand[];
   readonly height: number;
 }
 
-export interface Spacing {
+export interface MapSpacing {
   /** The distance from one row to the next. */
   readonly pitch: number;
   /** The padding above and below a Region's rows, and the gap between two Regions. */
@@ -77,12 +77,12 @@ const isBefore = (a: MapKey, b: MapKey): boolean =>
 export const isSameKey = (a: MapKey, b: MapKey): boolean => a.space === b.space && a.key === b.key;
 
 /** Positions every row. A sought key that is not stored also gets a row, in the Region that would hold it. */
-export function layOutMap(map: OrderedMap, sought: MapKey | null, spacing: Spacing): MapLayout {
+export function layOutMap(map: OrderedMap, sought: MapKey | null, spacing: MapSpacing): MapLayout {
   const { pitch, pad, gap, least } = spacing;
   const bound = sought === null ? null : boundOf(sought.space, sought.key);
   const home = map.regions.findLast(({ start }) => bound !== null && start <= bound);
-  const rows: Row[] = [];
-  const bands: Band[] = [];
+  const rows: MapRow[] = [];
+  const bands: MapBand[] = [];
   let top = 0;
   for (const region of map.regions) {
     const own: (MapEntry | null)[] = [...region.entries];
@@ -102,17 +102,17 @@ export function layOutMap(map: OrderedMap, sought: MapKey | null, spacing: Spaci
   return { rows, bands, height: Math.max(0, top - gap) };
 }
 
-export interface Walk {
+export interface IteratorWalk {
   /** The row of the sought key. */
-  readonly start: Row;
+  readonly start: MapRow;
   /** The rows that Seek and each Next have landed on. */
-  readonly visited: readonly Row[];
+  readonly visited: readonly MapRow[];
   /** The row that one more Next would land on, or null if there are no more keys. */
-  readonly next: Row | null;
+  readonly next: MapRow | null;
 }
 
 /** An iterator stays in its key space, as a client's scan does. */
-export function walkOf({ rows }: MapLayout, cursor: Cursor): Walk | null {
+export function walkOf({ rows }: MapLayout, cursor: Cursor): IteratorWalk | null {
   const place = countWhile(rows, (row) => isBefore(row, cursor));
   const start = rows[place];
   if (start === undefined) return null;
@@ -127,10 +127,10 @@ export function walkOf({ rows }: MapLayout, cursor: Cursor): Walk | null {
 }
 
 /** Describes the whole walk in a sentence, for screen readers. */
-export function walkWords({ start, visited, next }: Walk): string {
+export function walkWords({ start, visited, next }: IteratorWalk): string {
   const first = visited[0];
   const last = visited.at(-1);
-  const pair = ({ key, entry, region }: Row) =>
+  const pair = ({ key, entry, region }: MapRow) =>
     t('{key} = {value} in Region {id}', {
       key: shown(key),
       value: shown(entry?.value ?? ''),

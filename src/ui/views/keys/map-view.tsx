@@ -18,23 +18,23 @@ import {
   spacedHex,
   walkOf,
   walkWords,
-  type Band,
+  type MapBand,
   type Cursor,
   type MapLayout,
-  type Row,
-  type Walk,
+  type MapRow,
+  type IteratorWalk,
 } from './map-model.ts';
-import { KeyField, RunButton, ScrollingList, useSight } from './picture-parts.tsx';
-import type { PictureProps, Sight } from './picture-parts.tsx';
+import { KeyField, RunButton, ScrollingList, useScrollWindow } from './picture-parts.tsx';
+import type { PictureProps, ScrollWindow } from './picture-parts.tsx';
 import { Heading, RowsFrame, SeekArrows, useSeek } from './sorted-rows.tsx';
-import { useHeldScan } from './use-held-scan.ts';
+import { useScanHandles } from './use-scan-handles.ts';
 import { placeOf } from '../../../lessons/road.ts';
 import { useIsAhead, useScene } from '../../state/lesson/scene-store.ts';
 import { Leads, NamedRegion, ReplicaCard } from './region-parts.tsx';
 import { Handle } from '../../drawing/handle.tsx';
 import { KeyTile } from '../../drawing/key-tile.tsx';
-import { useSaying } from '../../state/selection/view-words.ts';
-import { isSameThing, keyThing, thingOf } from '../../state/selection/things.ts';
+import { useHeadline } from '../../state/selection/view-words.ts';
+import { isSameEntity, keyEntity, entityOf } from '../../state/selection/entities.ts';
 import { select, useViewer } from '../../state/selection/viewer-store.ts';
 import { mapVerdict, regionsAsked } from './key-verdicts.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
@@ -77,7 +77,7 @@ export function MapView(props: PictureProps) {
   const first = map.regions.find(({ entries }) => entries.length > 0)?.entries[0];
   const atFirst = useMemo(() => (first ? { ...first, count: 1 } : null), [first]);
   const free = useSeek<Cursor>(props, useModel(newestScan), atFirst);
-  const held = useHeldScan();
+  const held = useScanHandles();
   const [cursor, choose] = held ?? free;
   const hasRegions = !useIsAhead('mark:range');
   const seek: Seek = ({ space, key }, count = 1) => choose({ space, key, count });
@@ -90,14 +90,14 @@ export function MapView(props: PictureProps) {
   const walk = useMemo(() => cursor && walkOf(layout, cursor), [layout, cursor]);
   const tip = (cursor?.found === undefined ? walk?.visited.at(-1) : undefined) ?? walk?.start;
   const reach = tip === walk?.start ? (walk?.visited.length ?? 0) : 0;
-  const sight = useSight(
+  const scroll = useScrollWindow(
     props.height,
     tip === undefined ? null : [tip.y - pitch, tip.y + (Math.min(reach, 4) + 2.5) * pitch],
     `${cursor?.space} ${cursor?.count} ${cursor?.key}`,
   );
   const visited = new Set(walk?.visited);
   const asked = new Set(walk === null ? [] : regionsAsked(map, walk).map(({ id }) => id));
-  useSaying({
+  useHeadline({
     what: t('The cluster stores one sorted map.'),
     then:
       walk === null
@@ -108,12 +108,12 @@ export function MapView(props: PictureProps) {
     <RowsFrame at={at} gap={map.gap}>
       {at.head > 0 && <Headings map={map} at={at} hasRegions={hasRegions} />}
       <ScrollingList
-        sight={sight}
+        sight={scroll}
         name={t('The ordered map')}
         style={{ height: layout.height + 20 }}
       >
         {layout.bands
-          .filter(({ y, height }) => hasRegions && sight.shows(y, y + height))
+          .filter(({ y, height }) => hasRegions && scroll.shows(y, y + height))
           .map((band) => (
             <RegionBand
               key={band.region.id}
@@ -125,7 +125,7 @@ export function MapView(props: PictureProps) {
           ))}
         <ul aria-label={t('Keys, in order')}>
           {layout.rows
-            .filter(({ y }) => sight.shows(y, y + pitch))
+            .filter(({ y }) => scroll.shows(y, y + pitch))
             .map((row) => (
               <KeyRow
                 key={`${row.space} ${row.key}`}
@@ -146,7 +146,7 @@ export function MapView(props: PictureProps) {
               seek={seek}
               readOnly={props.wall || held !== null}
             />
-            <Steps walk={walk} at={at} sight={sight} seek={seek} />
+            <Steps walk={walk} at={at} sight={scroll} seek={seek} />
           </>
         )}
         {layout.rows.length === 0 && (
@@ -209,7 +209,7 @@ function Headings({ map, at, hasRegions }: { map: OrderedMap; at: Measures; hasR
 }
 
 interface BandProps {
-  readonly band: Band;
+  readonly band: MapBand;
   readonly at: Measures;
   readonly tools: boolean;
   /** Whether the scan sends a request to this Region's leader. */
@@ -287,7 +287,7 @@ function RegionBand({ band: { region, y, height }, at, tools, isAsked }: BandPro
 }
 
 interface RowProps {
-  readonly row: Row;
+  readonly row: MapRow;
   /** Whether the map has both raw and transactional keys, so that each needs a tag. */
   readonly tagged: boolean;
   readonly isFound: boolean;
@@ -300,12 +300,12 @@ function KeyRow({
   row: { key, space, entry, y },
   tagged,
   isFound,
-  isThing,
+  isThing: isEntity,
   onPick,
 }: RowProps): ReactNode {
   const hasHex = useHasHex();
   const isChosen = useViewer(({ selection }) =>
-    isSameThing(thingOf(selection), keyThing(key, space)),
+    isSameEntity(entityOf(selection), keyEntity(key, space)),
   );
   return (
     <li className="keys-line" style={{ top: y }}>
@@ -318,8 +318,8 @@ function KeyRow({
           entry === null ? 'absent' : isFound ? 'committed' : entry.locked ? 'locked' : 'applied'
         }
         lock={entry?.locked === true ? {} : undefined}
-        isButton={isThing}
-        {...(isThing && { 'aria-pressed': isChosen, tabIndex: isFound ? 0 : -1 })}
+        isButton={isEntity}
+        {...(isEntity && { 'aria-pressed': isChosen, tabIndex: isFound ? 0 : -1 })}
         data-key={key}
         data-space={space}
         title={
@@ -327,7 +327,7 @@ function KeyRow({
         }
         onClick={() => {
           onPick?.();
-          if (isThing) select(keyThing(key, space));
+          if (isEntity) select(keyEntity(key, space));
         }}
       >
         {tagged && <small>{space === 'raw' ? t('raw') : t('txn')}</small>}
@@ -346,7 +346,7 @@ const SEEK = 'Seek';
 const NEXT = 'Next';
 
 interface IteratorProps {
-  readonly walk: Walk;
+  readonly walk: IteratorWalk;
   readonly at: Measures;
   readonly seek: Seek;
 }
@@ -388,16 +388,16 @@ function SeekField(props: IteratorProps & { layout: MapLayout; readOnly: boolean
 }
 
 /** Draws an arc for each step of the iterator, and the button for the next step. */
-function Steps({ walk, at, sight, seek }: IteratorProps & { sight: Sight }) {
+function Steps({ walk, at, sight: scroll, seek }: IteratorProps & { sight: ScrollWindow }) {
   const { start, visited, next } = walk;
   const half = at.rowHeight / 2;
   const steps = visited
     .map((to, i) => ({ from: visited[i - 1] ?? start, to, isFirst: i === 0 }))
-    .filter(({ from, to }) => from !== to && sight.shows(from.y, to.y));
+    .filter(({ from, to }) => from !== to && scroll.shows(from.y, to.y));
   const last = visited.at(-1) ?? start;
   // Labels go between two rows, but never under the Seek field.
   const below = (y: number) => Math.max(y, start.y + half + (at.pitch < 38 ? 28 : 32));
-  const labelAt = (from: Row, to: Row) =>
+  const labelAt = (from: MapRow, to: MapRow) =>
     below(Math.max(to.y - at.pitch, (from.y + to.y) / 2) + half + 8);
   const lastLabel = steps.at(-1);
   const end = Math.max(

@@ -4,22 +4,22 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
 import { bytesOf } from '../../../base/bytes.ts';
 import { bytesOfPrintable, printable } from '../../../base/printable.ts';
-import { startInMemory } from '../../../lab/in-memory.ts';
-import type { Lab } from '../../../lab/lab.ts';
+import { startInMemory } from '../../../lab/in-memory/in-memory.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
 import type { SceneSource } from '../../../scenes/scene-format.ts';
 import { oneMap } from '../../../lessons/scenes/one-map.ts';
 import { rangeOrHash } from '../../../lessons/scenes/range-or-hash.ts';
 import {
   endedOperations,
   orderedMap,
-  rangeWords,
+  intervalNotation,
 } from '../../../projections/topics/pd/ordered-map.ts';
-import { placementOf, type Placement } from '../../../projections/topics/pd/placement.ts';
+import { placementOf, type KeyPlacement } from '../../../projections/topics/pd/placement.ts';
 import { playScene } from '../../../scenes/play-scene.ts';
-import { runTrial, type Trial } from '../../../scenes/range-or-hash.ts';
+import { runTrial, type PlacementTrial } from '../../../scenes/range-or-hash.ts';
 import { layOutMap, newestScan, walkOf, type Cursor } from './map-model.ts';
 import {
-  landingOf,
+  seekResultOf,
   lockWords,
   newestRead,
   stayWords,
@@ -28,26 +28,27 @@ import {
 } from './rows-on-disk-model.ts';
 import { sceneOf } from '../../../testing/harness/drivers/figure-runs.ts';
 
-async function played(source: SceneSource, steps = source.script.length): Promise<Lab> {
+async function played(source: SceneSource, steps = source.script.length): Promise<ClusterLab> {
   return (await playScene(sceneOf(source), { steps })).lab;
 }
 
 /** Runs the lines to completion, and returns the outcome of the last one. */
-async function run(lab: Lab, ...lines: string[]) {
+async function run(lab: ClusterLab, ...lines: string[]) {
   for (const line of lines) expect(await lab.run(line), line).toMatchObject({ ok: true });
   expect((await lab.until('quiet()')).met).toBe(true);
   return endedOperations(lab.world).at(-1)?.outcome;
 }
 
-const layoutOf = (lab: Lab, cursor: Cursor | null) =>
+const layoutOf = (lab: ClusterLab, cursor: Cursor | null) =>
   layOutMap(orderedMap(lab.world), cursor, { pitch: 30, pad: 2, gap: 4, least: 60 });
 
-const walk = (lab: Lab, cursor: Cursor) => must(walkOf(layoutOf(lab, cursor), cursor), 'a walk');
+const walk = (lab: ClusterLab, cursor: Cursor) =>
+  must(walkOf(layoutOf(lab, cursor), cursor), 'a walk');
 
 describe('the ordered map', () => {
   test('shows the lesson’s scan, and any Seek lands where a real scan does', async () => {
     const lab = await played(oneMap);
-    const ranges = orderedMap(lab.world).regions.map(rangeWords);
+    const ranges = orderedMap(lab.world).regions.map(intervalNotation);
     expect(ranges).toEqual(['[−∞, eli)', '[eli, joe)', '[joe, +∞)']);
     const { start, visited, next } = walk(lab, must(newestScan(lab.world), 'a scan'));
     expect([start.key, start.entry, start.region.from]).toEqual(['fay', null, 'eli']);
@@ -71,7 +72,7 @@ describe('the ordered map', () => {
     const layout = layoutOf(lab, null);
     const rows = layout.rows.map(({ space, key, entry }) => `${space} ${key}=${entry?.value}`);
     expect(rows).toEqual(['raw bob=2', 'raw zoe=1', 'txn ann=3', 'txn bob=4']);
-    expect(layout.bands.map(({ region }) => rangeWords(region))).toEqual([
+    expect(layout.bands.map(({ region }) => intervalNotation(region))).toEqual([
       '[−∞, txn bob)',
       '[txn bob, +∞)',
     ]);
@@ -89,7 +90,7 @@ describe('the ordered map', () => {
 });
 
 describe('versions', () => {
-  const lines = (lab: Lab) => {
+  const lines = (lab: ClusterLab) => {
     const { rows, safePoint } = rowsOnDiskModel(lab.world);
     return rows.map((row) =>
       [`${row.key}${row.suffix}=${row.value}`, row.removed && 'removed', stayWords(row, safePoint)]
@@ -121,7 +122,7 @@ describe('versions', () => {
       [1, 7],
     ]);
     for (let at = 7; at <= 13; at++) {
-      const { outcome, sentence } = landingOf(lab.world, { key: 'ann', at });
+      const { outcome, sentence } = seekResultOf(lab.world, { key: 'ann', at });
       expect(await run(lab, `read ann at ${at}`), sentence).toMatchObject(
         outcome === 'rejected'
           ? { why: { type: 'aborted-by-gc' } }
@@ -135,7 +136,7 @@ describe('versions', () => {
     await run(lab, 'begin', 'put ann 1', 'commit', 'begin', 'get ann', 'commit');
     await run(lab, 'begin', 'put ann 2', 'commit');
     const reading = must(newestRead(lab.world), 'a read');
-    expect(landingOf(lab.world, reading).sentence).toMatch(/returns 1\.$/);
+    expect(seekResultOf(lab.world, reading).sentence).toMatch(/returns 1\.$/);
   });
 
   test.each([
@@ -155,7 +156,7 @@ describe('versions', () => {
     await run(lab, ...given);
     const reading = { key: 'bob', at };
     expect(lines(lab)).toContain('bob=B’s lock');
-    expect(landingOf(lab.world, reading).outcome).toBe(outcome);
+    expect(seekResultOf(lab.world, reading).outcome).toBe(outcome);
     expect(lockWords(lab.world, reading)).toContain(words);
   });
 
@@ -171,7 +172,7 @@ describe('versions', () => {
       'commit',
     );
     const { newest } = rowsOnDiskModel(lab.world);
-    expect(landingOf(lab.world, { key: 'bob', at: newest }).sentence).toMatch(
+    expect(seekResultOf(lab.world, { key: 'bob', at: newest }).sentence).toMatch(
       /a delete, and finds nothing/,
     );
     await run(lab, `gc to ${newest}`);
@@ -187,12 +188,12 @@ test('the hash lesson’s claims hold on a cluster that hashes its keys', async 
     scan: live.scan,
     written: live.written,
   };
-  const tried = async (changes: Partial<Trial>) => {
+  const tried = async (changes: Partial<PlacementTrial>) => {
     const answer = await runTrial({ ...trial, by: 'hash', ...changes });
     if (!answer.ok) throw new Error(answer.reason);
     return answer.placement;
   };
-  const summary = ({ regions, found }: Placement) => [
+  const summary = ({ regions, found }: KeyPlacement) => [
     ...regions.map(
       ({ keys, asked, written }) => `${keys.join(' ')}${asked ? ', asked' : ''}, ${written.length}`,
     ),

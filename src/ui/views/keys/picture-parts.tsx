@@ -14,7 +14,7 @@ import { lengthInLetters } from '../../../language/text-width.ts';
 import { Button } from '../../components/button.tsx';
 import { ScrollArea } from '../../drawing/picture-frame.tsx';
 import { useLive } from '../../state/cluster/live.ts';
-import { runLines } from '../../actions/tools.ts';
+import { runLinesAndPlay } from '../../actions/tools.ts';
 import { mayOfferLines } from '../../state/lesson/referee-store.ts';
 
 export interface PictureProps {
@@ -39,7 +39,7 @@ export function useChoice<T>(owner: string): [T | null, (choice: T) => void] {
 /** Rows are drawn this far beyond the edges, so that scrolling shows no blank space. */
 const OVERSCAN = 200;
 
-export interface Sight {
+export interface ScrollWindow {
   readonly ref: RefObject<HTMLDivElement | null>;
   readonly onScroll: () => void;
   /** Whether anything between these heights is visible. */
@@ -47,15 +47,19 @@ export interface Sight {
 }
 
 /** Tracks a list's scroll position. Whenever `reason` changes, it scrolls just enough to show `target`. */
-export function useSight(height: number, wanted: [number, number] | null, reason: string): Sight {
+export function useScrollWindow(
+  height: number,
+  target: [number, number] | null,
+  reason: string,
+): ScrollWindow {
   const ref = useRef<HTMLDivElement>(null);
   const [top, setTop] = useState(0);
   const followed = useRef<string | null>(null);
   useLayoutEffect(() => {
     const list = ref.current;
-    if (list === null || wanted === null || followed.current === reason) return;
+    if (list === null || target === null || followed.current === reason) return;
     followed.current = reason;
-    const [from, to] = wanted;
+    const [from, to] = target;
     list.scrollTop = Math.max(Math.min(list.scrollTop, from), to - list.clientHeight);
   });
   return {
@@ -66,7 +70,7 @@ export function useSight(height: number, wanted: [number, number] | null, reason
 }
 
 interface ListProps extends ComponentProps<'div'> {
-  readonly sight: Sight;
+  readonly sight: ScrollWindow;
   readonly name: string;
 }
 
@@ -111,7 +115,7 @@ export function RunButton({ lines, children }: { lines: readonly string[]; child
   const { session, source } = useLive();
   if (!mayOfferLines(source.world, lines)) return null;
   return (
-    <Button look="small" onClick={() => void runLines(session, lines)}>
+    <Button look="small" onClick={() => void runLinesAndPlay(session, lines)}>
       {children}
     </Button>
   );

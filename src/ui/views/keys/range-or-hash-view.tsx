@@ -14,13 +14,13 @@ import type { Bytes } from '../../../base/bytes.ts';
 import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
 import {
   placementOf,
-  type Placement,
+  type KeyPlacement,
   type ScanRange,
 } from '../../../projections/topics/pd/placement.ts';
 import { rowNames } from '../../../projections/pictures/cluster/rows.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import type { Trial } from '../../../scenes/range-or-hash.ts';
+import type { PlacementTrial } from '../../../scenes/range-or-hash.ts';
 import { sentence } from '../../components/sentence.tsx';
 import { useReducedMotion } from '../../components/use-size.ts';
 import { useModel } from '../../state/cluster/live.ts';
@@ -32,11 +32,11 @@ import { useTrials } from './use-trials.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 import { t } from '../../../language/translate.ts';
 
-const placed = (world: World): Placement => placementOf(world);
+const placed = (world: World): KeyPlacement => placementOf(world);
 const namesOf = (world: World): string[][] =>
   mapRegions(world).map(({ region }) => rowNames(region));
 
-function trialsOf(live: Placement, typed: ScanRange | null): Trial[] {
+function trialsOf(live: KeyPlacement, typed: ScanRange | null): PlacementTrial[] {
   const trial = {
     borders: live.regions.flatMap(({ from }) => from ?? []),
     keys: live.regions.flatMap(({ keys }) => keys),
@@ -124,7 +124,7 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
 
 interface SideProps {
   readonly by: 'range' | 'hash';
-  readonly placement: Placement | null;
+  readonly placement: KeyPlacement | null;
   /** The reason that there is no placement. */
   readonly problem?: string;
   readonly labels: readonly string[];
@@ -204,7 +204,7 @@ function Side(props: SideProps) {
 }
 
 /** One arrow from the scan to each Region that has served it. */
-function Requests({ placement: { regions } }: { placement: Placement }) {
+function Requests({ placement: { regions } }: { placement: KeyPlacement }) {
   const asked = regions.flatMap(({ asked: is }, i) =>
     is ? (100 * (i + 0.5)) / regions.length : [],
   );
@@ -227,8 +227,8 @@ function Requests({ placement: { regions } }: { placement: Placement }) {
   );
 }
 
-function Columns({ placement, labels, pointed, point }: SideProps & { placement: Placement }) {
-  const ref = useFlights();
+function Columns({ placement, labels, pointed, point }: SideProps & { placement: KeyPlacement }) {
+  const ref = useMoveAnimation();
   const found = new Set(placement.found);
   return (
     <div className="keys-regions" ref={ref}>
@@ -264,7 +264,7 @@ function Columns({ placement, labels, pointed, point }: SideProps & { placement:
 }
 
 /** Animates a key from its old position when it moves to another Region. */
-function useFlights() {
+function useMoveAnimation() {
   const ref = useRef<HTMLDivElement>(null);
   const places = useRef(new Map<string, { x: number; y: number; region: string }>());
   const still = useReducedMotion();
@@ -285,7 +285,7 @@ function useFlights() {
   return ref;
 }
 
-function Writes({ placement, labels }: { placement: Placement; labels: readonly string[] }) {
+function Writes({ placement, labels }: { placement: KeyPlacement; labels: readonly string[] }) {
   const { regions, written } = placement;
   const grows = written.length > 1 && written.every((key, i) => (written[i - 1] ?? '') < key);
   const busy = regions.filter((region) => region.written.length > 0).length;

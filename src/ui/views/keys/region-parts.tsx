@@ -2,7 +2,7 @@
 
 import type { ComponentProps, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { isAlive } from '../../../projections/topics/cluster/questions.ts';
+import { isAlive } from '../../../projections/topics/cluster/selectors.ts';
 import { replicaStatus } from '../../../projections/topics/raft/replica-status.ts';
 import { longName, nodeName } from '../../../projections/state/format.ts';
 import { regionStatus } from '../../../projections/topics/status/region-status.ts';
@@ -14,7 +14,7 @@ import { RegionName } from '../../drawing/region-name.tsx';
 import { StoreCard } from '../../drawing/store-card.tsx';
 import { useModel } from '../../state/cluster/live.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
-import { RegionButton } from '../controls/named-thing.tsx';
+import { RegionButton } from '../controls/entity-buttons.tsx';
 import { useTouch } from '../controls/use-touch.ts';
 
 interface BoxProps extends ComponentProps<'div'> {

@@ -4,14 +4,14 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
-import { versionsNow, versionsOfKey } from '../../../projections/topics/transactions/key-home.ts';
+import { versionsNow, versionsOfKey } from '../../../projections/topics/transactions/key-lookup.ts';
 import { endedOperations, versionsGap } from '../../../projections/topics/pd/ordered-map.ts';
 import { commitOfLock } from '../../../projections/topics/transactions/lock-commit.ts';
 import { readAt, settledRead } from '../../../projections/topics/transactions/read-at.ts';
 import { shown } from '../../../projections/state/format.ts';
 import {
   isVersion,
-  placeOf,
+  tsPosition,
   timestampNear,
   valueOf,
   type KeyVersions,
@@ -38,7 +38,7 @@ export interface VersionRow {
 }
 
 /** A read of a key, at a position among PD's timestamps. */
-export interface Reading {
+export interface VersionRead {
   readonly key: Bytes;
   readonly at: number;
 }
@@ -53,7 +53,7 @@ export interface RowsOnDiskModel {
 
 /** A timestamp that is too old to have a position comes before all that have one. */
 export const positionOf = (world: World, ts: PlainTs): number =>
-  placeOf(world.transactions, ts) ?? 0;
+  tsPosition(world.transactions, ts) ?? 0;
 
 export function rowsOnDiskModel(world: World): RowsOnDiskModel {
   const { pd, transactions } = world;
@@ -112,7 +112,7 @@ function rowsOf(world: World, versions: KeyVersions): VersionRow[] {
 export const hasBar = ({ kind }: VersionRow): boolean => kind === 'value' || kind === 'deleted';
 
 /** The newest read of a transactional key by any client, if its timestamp is known. */
-export function newestRead(world: World): (Reading & { readonly op: number }) | null {
+export function newestRead(world: World): (VersionRead & { readonly op: number }) | null {
   for (const { op, client, request, endedAt, readTs } of endedOperations(world).toReversed()) {
     if (request.type !== 'read' && request.type !== 'txn-get') continue;
     const key = request.type === 'read' ? request.keys[0] : request.key;
@@ -127,7 +127,7 @@ export function newestRead(world: World): (Reading & { readonly op: number }) | 
   return null;
 }
 
-export interface Landing {
+export interface SeekResult {
   readonly outcome: 'found' | 'nothing' | 'locked' | 'rejected';
   /** The id of the row that answers the read, if one does. */
   readonly row?: string;
@@ -136,7 +136,7 @@ export interface Landing {
   readonly sentence: string;
 }
 
-export function landingOf(world: World, { key, at }: Reading): Landing {
+export function seekResultOf(world: World, { key, at }: VersionRead): SeekResult {
   const ts = timestampNear(world.transactions, at);
   const read = shown(key);
   if (ts < world.pd.safePoint) {
@@ -183,7 +183,7 @@ export function landingOf(world: World, { key, at }: Reading): Landing {
 }
 
 /** Describes what the key's lock means for this read, or returns null if the key has no lock. */
-export function lockWords(world: World, { key, at }: Reading): string | null {
+export function lockWords(world: World, { key, at }: VersionRead): string | null {
   const ts = timestampNear(world.transactions, at);
   const versions = versionsOfKey(world, key);
   if (!versions?.lock || ts < world.pd.safePoint) return null;
@@ -213,7 +213,7 @@ export function lockWords(world: World, { key, at }: Reading): string | null {
 /** Inserts a row for the sought key and returns its index. If a version has exactly that timestamp, its row is used instead. */
 export function withSought(
   rows: readonly VersionRow[],
-  { key, at }: Reading,
+  { key, at }: VersionRead,
 ): { readonly rows: readonly VersionRow[]; readonly place: number } {
   const after = rows.findIndex(
     (row) => row.key > key || (row.key === key && row.kind !== 'lock' && row.from <= at),
@@ -241,7 +241,10 @@ export function stayWords(row: VersionRow, safePoint: number | null): string | n
 const SPAN_MAX = 40;
 
 /** The first and the last position on the axis. */
-export function spanOf({ rows, newest }: RowsOnDiskModel, key: Bytes | null): [number, number] {
+export function axisRangeOf(
+  { rows, newest }: RowsOnDiskModel,
+  key: Bytes | null,
+): [number, number] {
   const firstOf = (some: readonly VersionRow[]) =>
     Math.floor(some.reduce((least, { from }) => Math.min(least, from), newest));
   const bars = rows.filter(hasBar);

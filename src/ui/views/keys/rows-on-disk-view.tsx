@@ -16,35 +16,35 @@ import { KeyTile } from '../../drawing/key-tile.tsx';
 import { EmptyPicture } from '../controls/empty-picture.tsx';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import { useIsAhead } from '../../state/lesson/scene-store.ts';
-import { RunButton, ScrollingList, useSight, type PictureProps } from './picture-parts.tsx';
-import { Heading, RowsFrame, rowType, SeekArrows, useSeek } from './sorted-rows.tsx';
+import { RunButton, ScrollingList, useScrollWindow, type PictureProps } from './picture-parts.tsx';
+import { Heading, RowsFrame, rowFontSize, SeekArrows, useSeek } from './sorted-rows.tsx';
 import {
   hasBar,
   versionsVerdict,
-  landingOf,
+  seekResultOf,
   lockWords,
   newestRead,
   positionOf,
-  spanOf,
+  axisRangeOf,
   stayWords,
   rowsOnDiskModel,
   withSought,
-  type Landing,
-  type Reading,
+  type SeekResult,
+  type VersionRead,
   type VersionRow,
 } from './rows-on-disk-model.ts';
 import {
-  Plate,
+  ReadLabel,
   ReadLine,
   Ruler,
-  SafeGround,
-  SafeWords,
+  SafePointArea,
+  SafePointLabel,
   VersionBar,
   versionState,
-} from './time-axis.tsx';
+} from './version-axis.tsx';
 import { barEnd, clampedX } from './time-scale.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
-import { useSaying } from '../../state/selection/view-words.ts';
+import { useHeadline } from '../../state/selection/view-words.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 
 /**
@@ -90,7 +90,7 @@ function measuresOf({ width, height, wall }: PictureProps, rows: number, span: [
     right: width - margin,
     pitch: step,
     bar: Math.min(40, rowHeight),
-    type: Math.min(17, rowType({ size, rowHeight })),
+    type: Math.min(17, rowFontSize({ size, rowHeight })),
     x: scaleLinear([from, from + 1], [start + 16, start + 16 + step]),
   };
   return { size, margin, left, rowWidth, head, pitch, rowHeight, axis } as const;
@@ -101,24 +101,24 @@ export function RowsOnDiskView(props: PictureProps) {
   const { safePoint, newest } = model;
   const first = model.rows[0] ? { key: model.rows[0].key, at: newest } : null;
   const read = useModel(newestRead);
-  const [reading, choose] = useSeek<Reading>(props, first && read, first);
+  const [reading, choose] = useSeek<VersionRead>(props, first && read, first);
   const key = reading?.key ?? null;
-  useWantedRead(key, choose);
+  useRequestedRead(key, choose);
   const position = reading?.at ?? 0;
   const landing = useModel(
     (world) => {
       if (key === null) return null;
       const sought = { key, at: position };
-      return { ...landingOf(world, sought), atLock: lockWords(world, sought) };
+      return { ...seekResultOf(world, sought), atLock: lockWords(world, sought) };
     },
     [key, position],
   );
-  const span = useMemo(() => spanOf(model, key), [model, key]);
+  const span = useMemo(() => axisRangeOf(model, key), [model, key]);
   const at = measuresOf(props, model.rows.length, span);
   const { rows, place } = reading ? withSought(model.rows, reading) : { ...model, place: -1 };
   const tops = topsOf(rows, at.pitch);
   const top = tops[place] ?? 0;
-  const sight = useSight(
+  const scroll = useScrollWindow(
     props.height,
     reading && [top - at.pitch, top + 2 * at.pitch],
     `${position} ${key}`,
@@ -134,7 +134,7 @@ export function RowsOnDiskView(props: PictureProps) {
       values: range(Math.min(from, position), Math.max(to, position) + 1),
       value: position,
       label: (value) => t('Read at {at}', { at: value }),
-      move: (wanted) => choose({ ...reading, at: Math.max(from, Math.min(to, wanted)) }),
+      move: (requested) => choose({ ...reading, at: Math.max(from, Math.min(to, requested)) }),
     },
     spot: (value) => ({ x: clampedX(axis, value), y: at.head - 46 }),
   };
@@ -151,7 +151,7 @@ export function RowsOnDiskView(props: PictureProps) {
   // End the line that marks the read's timestamp at the last row, or it would seem to point at the safe point's label.
   const lineEnd = (tops.at(-1) ?? 0) + at.rowHeight / 2;
   const account = landing ? paragraph([landing.sentence, landing.atLock]) : undefined;
-  useSaying({
+  useHeadline({
     what: t('Each version of a key is a row on disk.'),
     then: account ?? t('Only transactions write versions. A raw key has just one value.'),
   });
@@ -193,13 +193,17 @@ export function RowsOnDiskView(props: PictureProps) {
           />
         )}
       </div>
-      <ScrollingList sight={sight} name={t('Versions, by key and newest first')} style={{ height }}>
-        {bars && <SafeGround axis={axis} safePoint={safePoint} />}
+      <ScrollingList
+        sight={scroll}
+        name={t('Versions, by key and newest first')}
+        style={{ height }}
+      >
+        {bars && <SafePointArea axis={axis} safePoint={safePoint} />}
         {bars && handle !== null && <ReadLine {...handle} axis={axis} height={lineEnd} />}
         <ul aria-label={t('Versions')}>
           {rows.map(
             (row, i) =>
-              sight.shows(tops[i] ?? 0, (tops[i] ?? 0) + at.pitch) && (
+              scroll.shows(tops[i] ?? 0, (tops[i] ?? 0) + at.pitch) && (
                 <VersionItem
                   key={row.id}
                   row={row}
@@ -217,7 +221,7 @@ export function RowsOnDiskView(props: PictureProps) {
         </ul>
         {bars && (isRejected || landing?.outcome === 'locked') && (
           <div className="keys-line" style={{ top }} aria-hidden="true">
-            <Plate
+            <ReadLabel
               axis={axis}
               plate={{ at: position, word: isRejected ? t('rejected') : t('locked') }}
               tone={isRejected ? 'fault' : 'lock'}
@@ -229,7 +233,7 @@ export function RowsOnDiskView(props: PictureProps) {
         )}
       </ScrollingList>
       <div className="keys-foot">
-        <SafeWords axis={bars ? axis : null} safePoint={safePoint} />
+        <SafePointLabel axis={bars ? axis : null} safePoint={safePoint} />
         {props.tools && reading !== null && collectTo > (safePoint ?? 0) && (
           <RunButton lines={collect}>
             {t('Collect garbage up to {collectTo}', { collectTo })}
@@ -242,15 +246,18 @@ export function RowsOnDiskView(props: PictureProps) {
 }
 
 /** Moves the read line to the position that a menu or the console requested. */
-function useWantedRead(shownKey: Reading['key'] | null, choose: (reading: Reading) => void): void {
+function useRequestedRead(
+  shownKey: VersionRead['key'] | null,
+  choose: (reading: VersionRead) => void,
+): void {
   const { source } = useLive();
-  const wanted = useViewer((viewer) => viewer.read);
+  const requested = useViewer((viewer) => viewer.read);
   useEffect(() => {
-    if (wanted === null) return;
+    if (requested === null) return;
     setViewer({ read: null });
-    const { key = shownKey, timestamp = Infinity } = wanted;
+    const { key = shownKey, timestamp = Infinity } = requested;
     if (key !== null) choose({ key, at: Math.floor(positionOf(source.world, timestamp)) });
-  }, [wanted, shownKey, choose, source]);
+  }, [requested, shownKey, choose, source]);
 }
 
 /** Returns the top of each row, with a small extra gap between the rows of different keys. */
@@ -263,7 +270,7 @@ function topsOf(rows: readonly VersionRow[], pitch: number): number[] {
  * Returns the read to show after a click on a row. A row of another key switches to that key. A row of the current key
  * moves the read to a timestamp at which that row is visible.
  */
-const readingOf = ({ key, from }: VersionRow, now: Reading): Reading =>
+const readingOf = ({ key, from }: VersionRow, now: VersionRead): VersionRead =>
   key === now.key ? { key, at: Math.max(1, Math.ceil(from)) } : { key, at: now.at };
 
 /** The width of a note such as “Must stay” when its reason is hidden. */
@@ -330,7 +337,7 @@ function VersionItem({
             style={{ left: axis.left - 18, width: Math.max(0, axis.x(row.from) - axis.left + 14) }}
           />
           <VersionBar axis={axis} span={row} state={state} value={plate ? '' : row.value} />
-          {plate !== null && <Plate axis={axis} plate={plate} tone="commit" />}
+          {plate !== null && <ReadLabel axis={axis} plate={plate} tone="commit" />}
         </div>
       )}
       {(stays !== null || row.removed) && (
@@ -350,7 +357,7 @@ interface MarksProps {
   readonly tops: readonly number[];
   /** The index of the row that Seek looks for. */
   readonly place: number;
-  readonly landing: Landing;
+  readonly landing: SeekResult;
   readonly at: Measures;
 }
 

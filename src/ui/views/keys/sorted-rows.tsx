@@ -14,7 +14,7 @@ export interface RowMeasures {
   readonly top?: number;
 }
 
-export function rowType({ size, rowHeight }: Pick<RowMeasures, 'size' | 'rowHeight'>): number {
+export function rowFontSize({ size, rowHeight }: Pick<RowMeasures, 'size' | 'rowHeight'>): number {
   if (size === 'narrow' || rowHeight < 28) return 14;
   return size === 'medium' || rowHeight < 34 ? 15 : rowHeight < 52 ? 17 : 20;
 }
@@ -32,7 +32,7 @@ export function RowsFrame({ at, gap, children }: FrameProps): ReactNode {
     '--left': `${at.left}px`,
     '--row-width': `${at.rowWidth}px`,
     '--row-height': `${at.rowHeight}px`,
-    '--row-type': `${rowType(at)}px`,
+    '--row-type': `${rowFontSize(at)}px`,
     '--margin': `${at.margin}px`,
   } as CSSProperties;
   return (

@@ -3,19 +3,19 @@
 
 import { useEffect, useRef, useState } from 'react';
 import type { startReplays } from '../../../browser/page/replays.ts';
-import type { runTrial, Trial } from '../../../scenes/range-or-hash.ts';
+import type { runTrial, PlacementTrial } from '../../../scenes/range-or-hash.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
 import { postpone } from '../../clock/timers.ts';
 
-export type Tried = Awaited<ReturnType<typeof runTrial>>;
+export type TrialOutcome = Awaited<ReturnType<typeof runTrial>>;
 
 /** Debounces typing and incoming writes, so that only the last state is run. */
 const SETTLE_MS = 120;
 
 /** The results of the most recently finished trials, in order. */
-export function useTrials(trials: readonly Trial[]): readonly Tried[] {
+export function useTrials(trials: readonly PlacementTrial[]): readonly TrialOutcome[] {
   const thread = useRef<ReturnType<typeof startReplays> | null>(null);
-  const [ended, setEnded] = useState<readonly Tried[]>([]);
+  const [ended, setEnded] = useState<readonly TrialOutcome[]>([]);
   useEffect(
     () => () => {
       void thread.current?.then(({ end }) => end());
@@ -24,20 +24,20 @@ export function useTrials(trials: readonly Trial[]): readonly Tried[] {
     [],
   );
   useEffect(() => {
-    let isWanted = true;
+    let isCurrent = true;
     const run = async () => {
       thread.current ??= import('../../../browser/page/replays.ts').then((m) => m.startReplays());
       const { call } = await thread.current;
-      const tried: Tried[] = [];
-      for (const trial of trials) if (isWanted) tried.push(await call.runTrial(trial));
-      if (isWanted) setEnded(tried);
+      const results: TrialOutcome[] = [];
+      for (const trial of trials) if (isCurrent) results.push(await call.runTrial(trial));
+      if (isCurrent) setEnded(results);
     };
     const cancel = postpone(
       SETTLE_MS,
-      () => void run().catch((error: unknown) => isWanted && reportFailure(error)),
+      () => void run().catch((error: unknown) => isCurrent && reportFailure(error)),
     );
     return () => {
-      isWanted = false;
+      isCurrent = false;
       cancel();
     };
   }, [trials]);

@@ -2,23 +2,26 @@
 // replica.
 
 import { t } from '../../../language/translate.ts';
-import { entryFace } from '../../../projections/pictures/cluster/entry-label.ts';
-import { entryState, lastIndexOf } from '../../../projections/topics/raft/entry.ts';
+import { entryDisplay } from '../../../projections/pictures/cluster/entry-label.ts';
+import { entryState, lastIndexOf } from '../../../projections/topics/raft/entry-state.ts';
 import { STATE_WORDS } from '../../../projections/topics/raft/entry-state-words.ts';
 import { storeStatus } from '../../../projections/topics/cluster/store-status.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
 import type { PeerProgress, Replica } from '../../../projections/state/raft.ts';
 import { majoritiesOf } from '../../../projections/state/membership.ts';
-import { isAlive, leaderOf, replicasOf } from '../../../projections/topics/cluster/questions.ts';
+import { isAlive, leaderOf, replicasOf } from '../../../projections/topics/cluster/selectors.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { nodeName, series } from '../../../projections/state/format.ts';
 import { neededWords } from '../../../projections/topics/raft/quorum-words.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../../tikv/raftstore/bootstrap.ts';
-import { replicaStatus, standingOf } from '../../../projections/topics/raft/replica-status.ts';
-import { shortStandingWord } from '../../../projections/topics/raft/replica-words.ts';
+import {
+  replicaStatus,
+  detailedStatusOf,
+} from '../../../projections/topics/raft/replica-status.ts';
+import { shortRoleLabel } from '../../../projections/topics/raft/replica-words.ts';
 import { progressWords } from '../../drawing/progress-words.ts';
-import { lastLeaderOf } from '../../state/cluster/readings.ts';
+import { lastLeaderOf } from '../../state/cluster/world-queries.ts';
 
 /** The stores that have a log, and the range of entries. The first index represents everything that is compacted. */
 export function logBounds(world: World, _now: Micros, region: RegionId) {
@@ -46,7 +49,7 @@ export function logRows(world: World, region: RegionId, from: number, count: num
       store,
       name: nodeName(store),
       look: replicaStatus(replica, alive),
-      word: shortStandingWord(standingOf(world, replica)),
+      word: shortRoleLabel(detailedStatusOf(world, replica)),
       under,
       facts: [under, ...more].filter(Boolean).join('\n'),
       cells: Array.from({ length: count }, (_, i) => cellOf(world, replica, from + i, hasDisk)),
@@ -63,7 +66,7 @@ function cellOf(world: World, replica: Replica, index: number, hasDisk: boolean)
     return { index, state, term: null, label: state === 'missing' ? '' : stateWord, title };
   }
   const { term } = entry;
-  const { label, isSetup } = entryFace(world, replica.region, entry, 24);
+  const { label, isSetup } = entryDisplay(world, replica.region, entry, 24);
   const title = t('Entry {index, number} of term {term}: {word} ({state})', {
     index,
     term,
@@ -74,14 +77,14 @@ function cellOf(world: World, replica: Replica, index: number, hasDisk: boolean)
 }
 
 /** What the last leader knows about a follower. */
-interface Known {
+interface LeaderKnowledge {
   /** Whether that leader is gone. */
   readonly stale: boolean;
   readonly leader: Replica;
   readonly progress: PeerProgress;
 }
 
-function liveWords({ commit }: Replica, known: Known | null): string {
+function liveWords({ commit }: Replica, known: LeaderKnowledge | null): string {
   if (known === null) return t('commit {commit, number}', { commit });
   const { matched: match, next } = known.progress;
   return t('match {match, number}, next {next, number}', { match, next });
@@ -101,7 +104,7 @@ function factsOf({ log, commit, applied, persistedIndex, initialized }: Replica)
   );
 }
 
-function noteOf(replica: Replica, known: Known | null): string | null {
+function noteOf(replica: Replica, known: LeaderKnowledge | null): string | null {
   if (known?.stale)
     return t('match and next are what {leader} last knew', {
       leader: nodeName(known.leader.store),

@@ -4,7 +4,7 @@
 import { paragraph, t } from '../../../language/translate.ts';
 import { majoritiesOf, type Majority } from '../../../projections/state/membership.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
-import { isAlive, leaderOf, replicasOf } from '../../../projections/topics/cluster/questions.ts';
+import { isAlive, leaderOf, replicasOf } from '../../../projections/topics/cluster/selectors.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { nodeName } from '../../../projections/state/format.ts';

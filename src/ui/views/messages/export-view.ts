@@ -7,9 +7,9 @@ import { TraceWriter } from '../../../projections/pictures/spacetime/perfetto.ts
 import { clock, commas } from '../../../projections/state/format.ts';
 import { svgOf } from '../../drawing/svg-export.ts';
 import type { Live } from '../../state/cluster/live.ts';
-import { offerFile } from '../../actions/say-done.ts';
+import { download } from '../../actions/report-and-save.ts';
 import { showStatus } from '../../state/selection/viewer-store.ts';
-import { showing } from './messages-store.ts';
+import { visibleMessages } from './messages-options.ts';
 
 async function saveSvg({ source }: Live): Promise<void> {
   // A diagram with many lanes scrolls, so export it on its own, at its full height.
@@ -17,13 +17,13 @@ async function saveSvg({ source }: Live): Promise<void> {
   if (part === null) return showStatus('export', t('No view is open.'), true);
   const at = clock(source.shownAt());
   const name = `loom-${at}s.svg`;
-  offerFile(await svgOf(part, t('Loom at {at} s', { at })), name, 'image/svg+xml');
+  download(await svgOf(part, t('Loom at {at} s', { at })), name, 'image/svg+xml');
   return showStatus('export', t('Saved the view as {name}.', { name }));
 }
 
 function saveMermaid(live: Live): void {
-  const { diagram, range, span } = showing(live);
-  offerFile(mermaidOf(diagram, range), 'loom.mmd', 'text/plain');
+  const { diagram, range, span } = visibleMessages(live);
+  download(mermaidOf(diagram, range), 'loom.mmd', 'text/plain');
   showStatus(
     'export',
     t('Saved {from} to {to}\u00a0s as loom.mmd. Choose the range in Messages.', {
@@ -39,7 +39,7 @@ function savePerfetto({ session, source }: Live): void {
   const trace = new TraceWriter((text) => parts.push(text));
   trace.take(records, source.live);
   trace.end(Math.round(source.liveAt()));
-  offerFile(parts.join(''), 'loom-trace.json');
+  download(parts.join(''), 'loom-trace.json');
   const count = commas(records.length);
   showStatus(
     'export',

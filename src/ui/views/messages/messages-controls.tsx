@@ -2,10 +2,10 @@
 
 import { memo, useEffect } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { Focus } from '../../../projections/pictures/spacetime/focus.ts';
+import type { DiagramFocus } from '../../../projections/pictures/spacetime/focus.ts';
 import { clock } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import type { Span } from '../../../projections/topics/journal/search.ts';
+import type { Interval } from '../../../projections/topics/journal/search.ts';
 import { requestWords } from '../../../projections/topics/clients/request-words.ts';
 import { txnLabel } from '../../../projections/topics/transactions/txn-words.ts';
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';
@@ -15,12 +15,12 @@ import { ActionButton } from '../controls/action-button.tsx';
 import { useMessagesView, type MessagesRequest } from '../../state/selection/messages-store.ts';
 import { useLive, useLiveModel } from '../../state/cluster/live.ts';
 import { select, showStatus } from '../../state/selection/viewer-store.ts';
-import { ALL, setFocus, setRange, setWish } from './messages-store.ts';
+import { ALL, setFocus, setRange, setMessagesOptions } from './messages-options.ts';
 
 /** The number of recent operations, and of recent transactions, that the menu lists. */
 const NEWEST = 20;
 
-export function focusWords(world: World, focus: Focus): string {
+export function focusWords(world: World, focus: DiagramFocus): string {
   if (focus.type === 'all') return t('Everything');
   if (focus.type === 'region') return t('Region {region}', { region: focus.region });
   if (focus.type === 'operation') return t('Operation {op}', { op: focus.op });
@@ -30,7 +30,7 @@ export function focusWords(world: World, focus: Focus): string {
 type Choices = (readonly [group: string, choices: (readonly [value: string, words: string])[]])[];
 
 function choicesOf(world: World): Choices {
-  const choice = (focus: Focus, words = (name: string): string => name) =>
+  const choice = (focus: DiagramFocus, words = (name: string): string => name) =>
     [JSON.stringify(focus), words(focusWords(world, focus))] as const;
   const operations = Object.values(world.clients)
     .flatMap(({ open, ended }) => [...ended, ...open])
@@ -61,7 +61,7 @@ function choicesOf(world: World): Choices {
 }
 
 /** Uses a native select, because it stays fast with hundreds of Regions. */
-export const FocusChoice = memo(function FocusChoice({ focus }: { focus: Focus }) {
+export const FocusChoice = memo(function FocusChoice({ focus }: { focus: DiagramFocus }) {
   const live = useLive();
   const groups = useLiveModel(choicesOf).filter(([, choices]) => choices.length > 0);
   const value = JSON.stringify(focus);
@@ -73,7 +73,7 @@ export const FocusChoice = memo(function FocusChoice({ focus }: { focus: Focus }
       value={value}
       onChange={(event) => {
         select(null);
-        setFocus(live, JSON.parse(event.target.value) as Focus);
+        setFocus(live, JSON.parse(event.target.value) as DiagramFocus);
       }}
     >
       <option value={JSON.stringify(ALL)}>{focusWords(live.source.live, ALL)}</option>
@@ -86,7 +86,7 @@ export const FocusChoice = memo(function FocusChoice({ focus }: { focus: Focus }
 });
 
 interface RangeProps {
-  readonly span: Span;
+  readonly span: Interval;
   readonly follows: boolean;
   readonly onZoom: (factor: number) => void;
 }
@@ -100,7 +100,7 @@ export function RangeControls({ span, follows, onZoom }: RangeProps) {
   const toggleFollowing = (): void => {
     if (follows) return setRange(live, span);
     select(null);
-    setWish(live, { range: null, isHeld: false });
+    setMessagesOptions(live, { range: null, isHeld: false });
   };
   useRequests({
     earlier: () => shift(-1),
@@ -111,7 +111,7 @@ export function RangeControls({ span, follows, onZoom }: RangeProps) {
     subject: () => document.querySelector<HTMLElement>('.st-focus')?.focus(),
   });
   const zoom = messagesZoom();
-  const field = (end: keyof Span, label: string) => (
+  const field = (end: keyof Interval, label: string) => (
     <input
       // Update the value on every render, unless the user is typing. The range is frozen while they do.
       ref={(input) => {
@@ -124,7 +124,7 @@ export function RangeControls({ span, follows, onZoom }: RangeProps) {
       onBlur={(event) => take(end, event.target.value)}
     />
   );
-  const take = (end: keyof Span, text: string): void => {
+  const take = (end: keyof Interval, text: string): void => {
     if (text === clock(span[end])) return;
     if (!/^\s*\d*\.?\d+\s*$/.test(text))
       return showStatus('range', t('Type a time in seconds, such as 3.25.'), true);

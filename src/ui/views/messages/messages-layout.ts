@@ -1,17 +1,21 @@
 // Lays out the lines, marks and labels of the Messages view's space-time diagram, and finds the item under the pointer.
 
 import { t } from '../../../language/translate.ts';
-import { recordOf, type Item } from '../../../projections/pictures/spacetime/diagram.ts';
+import { recordOf, type DiagramItem } from '../../../projections/pictures/spacetime/diagram.ts';
 import type { Excerpt } from '../../../projections/pictures/spacetime/excerpt.ts';
-import { axisOf, xAt, type Stretch } from '../../../projections/pictures/spacetime/time-axis.ts';
+import {
+  axisOf,
+  xAt,
+  type AxisSegment,
+} from '../../../projections/pictures/spacetime/time-axis.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { Box, Point } from '../../drawing/geometry.ts';
 import { Placer } from '../../drawing/placer.ts';
 import { clippedToLetters, textWidth } from '../../../language/text-width.ts';
 
 /** A message or mark with its coordinates. A mark's two ends coincide, unless it is a command that crosses all lanes. */
-export interface Figure {
-  readonly item: Item;
+export interface PlacedItem {
+  readonly item: DiagramItem;
   /** The number of the journal record that the item represents. */
   readonly n: number;
   readonly x1: number;
@@ -21,14 +25,14 @@ export interface Figure {
   readonly end: 'arrived' | 'lost' | 'open';
 }
 
-export interface Layout {
-  readonly axis: readonly Stretch[];
+export interface MessagesLayout {
+  readonly axis: readonly AxisSegment[];
   readonly left: number;
   readonly right: number;
   readonly top: number;
   readonly height: number;
   readonly laneY: ReadonlyMap<NodeId, number>;
-  readonly figures: readonly Figure[];
+  readonly figures: readonly PlacedItem[];
 }
 
 const AXIS_HEIGHT = 22;
@@ -37,11 +41,11 @@ const PITCH = { least: 38, most: 132 };
 const SHORT_OF_LANE = 11;
 
 /** With many lanes, the layout is taller than `height` and scrolls. */
-export function layOut(
+export function layOutMessages(
   { items, span }: Excerpt,
   lanes: readonly NodeId[],
   { width, height }: { width: number; height: number },
-): Layout {
+): MessagesLayout {
   const [left, right] = width < 560 ? [46, width - 16] : [124, width - 32];
   const fitting = (height - AXIS_HEIGHT - 8) / Math.max(1, lanes.length);
   const pitch = Math.max(PITCH.least, Math.min(PITCH.most, fitting));
@@ -50,7 +54,7 @@ export function layOut(
     lanes.map((node, i) => [node, Math.round(AXIS_HEIGHT + 8 + pitch * (i + 0.5))]),
   );
   const axis = axisOf(items, span, left + 12, right);
-  const figures = items.map((item): Figure => {
+  const figures = items.map((item): PlacedItem => {
     const x = xAt(axis, item.at);
     if (item.type === 'mark') {
       const y = item.lane === null ? undefined : laneY.get(item.lane);
@@ -75,8 +79,8 @@ export function layOut(
   return { axis, left, right, top: AXIS_HEIGHT, height: bottom, laneY, figures };
 }
 
-export interface Label extends Box {
-  readonly figure: Figure;
+export interface ItemLabel extends Box {
+  readonly figure: PlacedItem;
   readonly text: string;
 }
 
@@ -87,7 +91,7 @@ const FOLD_WORDS_REACH = 88;
 const LONGEST_LABEL = 28;
 
 /** The lane headers and marks already show the term, so a vote needs only one word. */
-function shortLabel(item: Item): string {
+function shortLabel(item: DiagramItem): string {
   if (item.type === 'message' && item.kind.includes('vote'))
     return item.kind.endsWith('answer')
       ? item.sign === '+'
@@ -100,7 +104,7 @@ function shortLabel(item: Item): string {
   return clippedToLetters(item.label, LONGEST_LABEL);
 }
 
-function placesFor({ item, x1, y1, x2, y2 }: Figure, width: number): Point[] {
+function labelPositionsOf({ item, x1, y1, x2, y2 }: PlacedItem, width: number): Point[] {
   if (item.type === 'message')
     return [0.5, 0.3, 0.7].flatMap((share) => {
       const x = x1 + (x2 - x1) * share;
@@ -116,16 +120,16 @@ function placesFor({ item, x1, y1, x2, y2 }: Figure, width: number): Point[] {
 const IMPORTANT: readonly string[] = ['fault', 'leader', 'commit', 'timer', 'client'];
 
 /** Lower ranks get their labels first. */
-function rankOf(item: Item): number {
+function rankOf(item: DiagramItem): number {
   const what = item.type === 'mark' ? item.shape : item.kind;
   if (IMPORTANT.includes(what)) return 1;
   return what.startsWith('read-index') ? 4 : item.type === 'message' ? 2 : 3;
 }
 
 /** A broadcast needs only one label, and a read's confirmations need none. */
-function needsLabel(item: Item, labels: readonly Label[]): boolean {
+function needsLabel(item: DiagramItem, labels: readonly ItemLabel[]): boolean {
   if (item.type === 'message' && item.kind === 'read-index-answer') return false;
-  const sender = (each: Item) => (each.type === 'message' ? each.from : each.lane);
+  const sender = (each: DiagramItem) => (each.type === 'message' ? each.from : each.lane);
   return !labels.some(
     ({ figure: { item: other } }) =>
       other.at === item.at && other.label === item.label && sender(other) === sender(item),
@@ -137,11 +141,11 @@ function needsLabel(item: Item, labels: readonly Label[]): boolean {
  * position gets no label.
  */
 export function labelsOf(
-  layout: Layout,
-  figures: readonly Figure[],
-  selected: Figure | null,
-): Label[] {
-  const rank = ({ item }: Figure): number => (item === selected?.item ? 0 : rankOf(item));
+  layout: MessagesLayout,
+  figures: readonly PlacedItem[],
+  selected: PlacedItem | null,
+): ItemLabel[] {
+  const rank = ({ item }: PlacedItem): number => (item === selected?.item ? 0 : rankOf(item));
   const { left, right, top, height, laneY, axis } = layout;
   const area = { x: left, y: 0, width: right + 16 - left, height };
   const lanes = [...laneY.values()].map((y) => ({ ...area, y: y - 5, height: 10 }));
@@ -155,13 +159,13 @@ export function labelsOf(
       height: 2 * FOLD_WORDS_REACH,
     }));
   const placer = new Placer(area, [...lanes, ...folds]);
-  const labels: Label[] = [];
+  const labels: ItemLabel[] = [];
   for (const figure of figures.toSorted((a, b) => rank(a) - rank(b))) {
     if (figure !== selected && !needsLabel(figure.item, labels)) continue;
     const text = shortLabel(figure.item);
     const width = textWidth(text, 12, true) + 4;
     const label = placer.place([{ figure, text, width, height: LABEL_HEIGHT }], () =>
-      placesFor(figure, width),
+      labelPositionsOf(figure, width),
     );
     if (label !== null) labels.push(label);
   }
@@ -172,8 +176,8 @@ export function labelsOf(
 const REACH = 22;
 
 /** The nearest item. Marks take priority over the lines that start at them. */
-export function figureAt({ figures }: Layout, x: number, y: number): Figure | null {
-  let best: Figure | null = null;
+export function itemAt({ figures }: MessagesLayout, x: number, y: number): PlacedItem | null {
+  let best: PlacedItem | null = null;
   let nearest = REACH;
   for (const figure of figures) {
     const dx = figure.x2 - figure.x1;

@@ -3,8 +3,11 @@
 
 import { useMemo } from 'react';
 import { t } from '../../../language/translate.ts';
-import { hasManyRegions } from '../../../projections/topics/cluster/questions.ts';
-import { regionOf, type Focus } from '../../../projections/pictures/spacetime/focus.ts';
+import { hasManyRegions } from '../../../projections/topics/cluster/selectors.ts';
+import {
+  regionOfRecord,
+  type DiagramFocus,
+} from '../../../projections/pictures/spacetime/focus.ts';
 import { operationOfMessage } from '../../../projections/explanations/why/causes/requests.ts';
 import { recordsOf, withId } from '../../../projections/topics/journal/search.ts';
 import { askWhy } from '../../actions/open-why.ts';
@@ -12,20 +15,20 @@ import { Button } from '../../components/button.tsx';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { focusWords } from './messages-controls.tsx';
-import { selectedRecord, setFocus } from './messages-store.ts';
+import { selectedRecord, setFocus } from './messages-options.ts';
 
 /** The operation and the Region that a record belongs to. */
-function subjectsOf({ session, source }: Live, n: number): Focus[] | null {
-  const asked = { world: source.live, records: recordsOf(session.kept()) };
-  const record = asked.records.numbered(n);
+function subjectsOf({ session, source }: Live, n: number): DiagramFocus[] | null {
+  const context = { world: source.live, records: recordsOf(session.kept()) };
+  const record = context.records.numbered(n);
   if (record === null) return null;
   const { event } = record;
-  const sent = withId(asked, 'network/sent', record.at, 'sent' in event ? event.sent : record.id);
+  const sent = withId(context, 'network/sent', record.at, 'sent' in event ? event.sent : record.id);
   const isCall =
     sent !== null && [sent.event.from, sent.event.to].some((node) => node.startsWith('c'));
-  const op = 'op' in event ? event.op : isCall ? operationOfMessage(asked, sent) : null;
-  const region = hasManyRegions(source.live) ? regionOf(sent ?? record) : null;
-  const subjects: Focus[] = [];
+  const op = 'op' in event ? event.op : isCall ? operationOfMessage(context, sent) : null;
+  const region = hasManyRegions(source.live) ? regionOfRecord(sent ?? record) : null;
+  const subjects: DiagramFocus[] = [];
   if (op !== null) subjects.push({ type: 'operation', op });
   if (region !== null) subjects.push({ type: 'region', region });
   return subjects;

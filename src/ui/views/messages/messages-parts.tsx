@@ -3,15 +3,15 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { Diagram, Item } from '../../../projections/pictures/spacetime/diagram.ts';
-import type { Lane } from '../../../projections/pictures/spacetime/excerpt.ts';
-import type { Shape } from '../../../projections/pictures/spacetime/marks.ts';
+import type { Diagram, DiagramItem } from '../../../projections/pictures/spacetime/diagram.ts';
+import type { DiagramLane } from '../../../projections/pictures/spacetime/excerpt.ts';
+import type { MarkShape } from '../../../projections/pictures/spacetime/marks.ts';
 import { ticksOf, xAt } from '../../../projections/pictures/spacetime/time-axis.ts';
 import { clock, duration, nameAmong } from '../../../projections/state/format.ts';
 import type { MessageKind } from '../../../projections/state/messages.ts';
-import { WORDY_FOLD, type Figure, type Layout } from './messages-layout.ts';
+import { WORDY_FOLD, type PlacedItem, type MessagesLayout } from './messages-layout.ts';
 
-export function Axis({ layout, diagram }: { layout: Layout; diagram: Diagram }) {
+export function Axis({ layout, diagram }: { layout: MessagesLayout; diagram: Diagram }) {
   const { axis, top, height } = layout;
   return (
     <g aria-hidden="true">
@@ -23,10 +23,10 @@ export function Axis({ layout, diagram }: { layout: Layout; diagram: Diagram }) 
           </text>
         </g>
       ))}
-      {axis.map((stretch) => {
-        const { from, to, left, right, folded } = stretch;
+      {axis.map((segment) => {
+        const { from, to, left, right, folded } = segment;
         if (!folded) return null;
-        const beats = diagram.heartbeatsIn(stretch);
+        const beats = diagram.heartbeatsIn(segment);
         const isShort = beats === 0 || height < 260;
         return (
           <g key={from} className="st-fold">
@@ -57,7 +57,7 @@ export function Axis({ layout, diagram }: { layout: Layout; diagram: Diagram }) 
 }
 
 /** The lane is not drawn inside folds, which keeps their labels readable. */
-export function LaneLine({ lane, layout }: { lane: Lane; layout: Layout }) {
+export function LaneLine({ lane, layout }: { lane: DiagramLane; layout: MessagesLayout }) {
   const { axis, left, laneY } = layout;
   const y = laneY.get(lane.node) ?? 0;
   const isNarrow = left < 100;
@@ -74,10 +74,10 @@ export function LaneLine({ lane, layout }: { lane: Lane; layout: Layout }) {
       {lane.stints.map(({ from, to, state }, i) => {
         const begins = i === 0 ? left : xAt(axis, from);
         const ends = xAt(axis, to);
-        const d = axis.map((stretch, k) => {
-          const a = Math.max(begins, k === 0 ? left : stretch.left);
-          const b = Math.min(ends, stretch.right);
-          return stretch.folded || a >= b ? '' : `M${a} ${y}H${b}`;
+        const d = axis.map((segment, k) => {
+          const a = Math.max(begins, k === 0 ? left : segment.left);
+          const b = Math.min(ends, segment.right);
+          return segment.folded || a >= b ? '' : `M${a} ${y}H${b}`;
         });
         const look = state === 'up' && !lane.node.startsWith('s') ? 'other' : state;
         return <path key={i} data-state={look} d={d.join('')} />;
@@ -88,7 +88,7 @@ export function LaneLine({ lane, layout }: { lane: Lane; layout: Layout }) {
 
 const CROSS = <path className="st-stroke" d="M-5.5-5.5l11 11m0-11l-11 11" />;
 
-export const SHAPES: Readonly<Record<Shape, { tone: Tone; body: ReactNode }>> = {
+export const SHAPES: Readonly<Record<MarkShape, { tone: Tone; body: ReactNode }>> = {
   step: { tone: 'ink', body: <circle r={4.5} /> },
   timer: {
     tone: 'election',
@@ -129,10 +129,10 @@ const TONES: Readonly<Partial<Record<MessageKind, Tone>>> = {
   transfer: 'election',
 };
 
-export const toneOf = (item: Item): Tone =>
+export const toneOf = (item: DiagramItem): Tone =>
   item.type === 'mark' ? SHAPES[item.shape].tone : (TONES[item.kind] ?? 'muted');
 
-export function FigureShape({ figure: { item, x1, y1, x2, y2, end } }: { figure: Figure }) {
+export function ItemShape({ figure: { item, x1, y1, x2, y2, end } }: { figure: PlacedItem }) {
   const line = `M${x1} ${y1}L${x2} ${y2}`;
   if (item.type === 'mark')
     return item.lane === null ? (

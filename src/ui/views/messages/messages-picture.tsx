@@ -4,26 +4,26 @@
 import { useEffect, useState, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { itemWords, type Diagram } from '../../../projections/pictures/spacetime/diagram.ts';
-import type { Lane } from '../../../projections/pictures/spacetime/excerpt.ts';
-import { instantAt, xAt } from '../../../projections/pictures/spacetime/time-axis.ts';
+import type { DiagramLane } from '../../../projections/pictures/spacetime/excerpt.ts';
+import { timeAtX, xAt } from '../../../projections/pictures/spacetime/time-axis.ts';
 import { clock } from '../../../projections/state/format.ts';
-import type { Span } from '../../../projections/topics/journal/search.ts';
+import type { Interval } from '../../../projections/topics/journal/search.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { useDrag, type DragPointer } from '../../components/use-drag.ts';
-import { figureAt, labelsOf, type Figure, type Layout } from './messages-layout.ts';
-import { Axis, FigureShape, LaneLine, toneOf } from './messages-parts.tsx';
+import { itemAt, labelsOf, type PlacedItem, type MessagesLayout } from './messages-layout.ts';
+import { Axis, ItemShape, LaneLine, toneOf } from './messages-parts.tsx';
 
 interface PictureProps {
   readonly diagram: Diagram;
-  readonly layout: Layout;
-  readonly lanes: readonly Lane[];
+  readonly layout: MessagesLayout;
+  readonly lanes: readonly DiagramLane[];
   readonly width: number;
-  readonly selected: Figure | null;
-  readonly isSolid: (figure: Figure) => boolean;
+  readonly selected: PlacedItem | null;
+  readonly isSolid: (figure: PlacedItem) => boolean;
   /** Null unless the picture extends past the playhead. */
   readonly playhead: Micros | null;
-  readonly onSelect: (figure: Figure | null) => void;
-  readonly onRange: (range: Span) => void;
+  readonly onSelect: (figure: PlacedItem | null) => void;
+  readonly onRange: (range: Interval) => void;
   readonly onZoom: (factor: number) => void;
 }
 
@@ -32,7 +32,7 @@ const SHORTEST_DRAG = 10;
 
 const ZOOMS: Readonly<Record<string, number>> = { '+': 0.5, '=': 0.5, '-': 2 };
 
-const idOf = ({ n }: Figure): string => `st-record-${n}`;
+const idOf = ({ n }: PlacedItem): string => `st-record-${n}`;
 
 export function MessagesPicture(props: PictureProps) {
   const { diagram, layout, lanes, width, selected, isSolid, playhead, onSelect } = props;
@@ -58,8 +58,8 @@ export function MessagesPicture(props: PictureProps) {
     onMove: (pointer, from) => setDrag([from, pointOf(pointer)[0]]),
     onRelease(pointer, from) {
       const [x, y] = pointOf(pointer);
-      if (Math.abs(x - from) < SHORTEST_DRAG) onSelect(figureAt(layout, x, y));
-      else props.onRange({ from: instantAt(axis, from), to: instantAt(axis, x) });
+      if (Math.abs(x - from) < SHORTEST_DRAG) onSelect(itemAt(layout, x, y));
+      else props.onRange({ from: timeAtX(axis, from), to: timeAtX(axis, x) });
     },
     onEnd: () => setDrag(null),
   });
@@ -78,7 +78,7 @@ export function MessagesPicture(props: PictureProps) {
   };
 
   const solid = figures.filter(isSolid);
-  const option = (figure: Figure) => (
+  const option = (figure: PlacedItem) => (
     <g
       key={figure.n}
       id={idOf(figure)}
@@ -97,7 +97,7 @@ export function MessagesPicture(props: PictureProps) {
       data-faint={!isSolid(figure) || undefined}
     >
       <title>{itemWords(figure.item)}</title>
-      <FigureShape figure={figure} />
+      <ItemShape figure={figure} />
     </g>
   );
   return (

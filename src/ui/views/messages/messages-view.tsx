@@ -3,7 +3,7 @@
 
 import { useEffect, useMemo, useSyncExternalStore } from 'react';
 import { t } from '../../../language/translate.ts';
-import { storesOf } from '../../../projections/topics/cluster/questions.ts';
+import { storesOf } from '../../../projections/topics/cluster/selectors.ts';
 import {
   isItemInPast,
   itemWords,
@@ -11,31 +11,31 @@ import {
   regionsOf,
 } from '../../../projections/pictures/spacetime/diagram.ts';
 import { laneIn, rangeUpTo } from '../../../projections/pictures/spacetime/excerpt.ts';
-import type { Focus } from '../../../projections/pictures/spacetime/focus.ts';
+import type { DiagramFocus } from '../../../projections/pictures/spacetime/focus.ts';
 import { pastOf } from '../../../projections/pictures/spacetime/happens-before.ts';
 import { clock, nameAmong } from '../../../projections/state/format.ts';
 import { answerAbout } from '../../actions/why-answer.ts';
 import { useWhy } from '../../state/selection/why-store.ts';
 import { heartbeatsAction } from '../../actions/table/picture-actions.ts';
 import { ActionButton } from '../controls/action-button.tsx';
-import { NodeName } from '../controls/named-thing.tsx';
+import { NodeName } from '../controls/entity-buttons.tsx';
 import { PictureHead } from '../../drawing/picture-head.tsx';
-import { useSaying, type ViewWords } from '../../state/selection/view-words.ts';
+import { useHeadline, type ViewWords } from '../../state/selection/view-words.ts';
 import { useSize } from '../../components/use-size.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import { select, useViewer } from '../../state/selection/viewer-store.ts';
 import { FocusChoice, RangeControls } from './messages-controls.tsx';
-import { layOut, type Figure } from './messages-layout.ts';
+import { layOutMessages, type PlacedItem } from './messages-layout.ts';
 import { SHAPES } from './messages-parts.tsx';
 import { MessagesPicture } from './messages-picture.tsx';
 import {
   selectedRecord,
   setRange,
-  setWish,
-  showing,
-  useWish,
-  type Showing,
-} from './messages-store.ts';
+  setMessagesOptions,
+  visibleMessages,
+  useMessagesOptions,
+  type VisibleMessages,
+} from './messages-options.ts';
 import { asSentence } from '../../../projections/topics/wording/line.ts';
 import { useMessagesView } from '../../state/selection/messages-store.ts';
 
@@ -65,17 +65,17 @@ export function MessagesView({
   const live = useLive();
   const { source } = live;
   useSyncExternalStore(source.subscribe, () => source.version + source.liveVersion);
-  const { focus, range } = useWish();
+  const { focus, range } = useMessagesOptions();
   const heartbeats = useMessagesView((state) => state.heartbeats);
   const room = Math.max(12, Math.round((width - 150) / ITEM_WIDTH));
-  useEffect(() => setWish(live, { room }), [live, room]);
+  useEffect(() => setMessagesOptions(live, { room }), [live, room]);
   const n = useViewer(({ selection }) => selectedRecord(selection));
   useEffect(() => reveal(live, n, room), [live, n, room]);
 
-  const shown = showing(live);
+  const shown = visibleMessages(live);
   const { span } = shown;
   const selected = useViewer(({ selection }) => selection?.via?.text);
-  useSaying(wordsAbout(selected, instantOf(live, n)));
+  useHeadline(wordsAbout(selected, instantOf(live, n)));
   const isNarrow = width < 560;
   const zoom = (factor: number): void => {
     const middle = instantOf(live, n) ?? (span.from + span.to) / 2;
@@ -139,7 +139,7 @@ function wordsAbout(selected: string | undefined, at: number | null): ViewWords 
 }
 
 /** Describes the messages in the range that are not drawn. */
-function hiddenWords({ items, omitted, diagram, span }: Showing): string | undefined {
+function hiddenWords({ items, omitted, diagram, span }: VisibleMessages): string | undefined {
   if (omitted > 0)
     return t('the last {drawn, number} of {all, number}: narrow the range or the subject', {
       drawn: items.length,
@@ -159,12 +159,16 @@ function instantOf({ session }: Live, n: number | null): number | null {
 function reveal(live: Live, n: number | null, room: number): void {
   const at = instantOf(live, n);
   if (at === null) return;
-  const { span, diagram } = showing(live);
+  const { span, diagram } = visibleMessages(live);
   if (at < span.from || at > span.to)
-    setWish(live, { range: rangeUpTo(diagram, at, room), isHeld: true });
+    setMessagesOptions(live, { range: rangeUpTo(diagram, at, room), isHeld: true });
 }
 
-function emptyWords({ session }: Live, { diagram, span }: Showing, { type }: Focus): string {
+function emptyWords(
+  { session }: Live,
+  { diagram, span }: VisibleMessages,
+  { type }: DiagramFocus,
+): string {
   const first = session.kept()[0];
   const isGone = first !== undefined && first.n > 0 && (diagram.ownSpan?.to ?? 0) < first.at;
   if (isGone && (type === 'operation' || type === 'transaction'))
@@ -179,7 +183,7 @@ function emptyWords({ session }: Live, { diagram, span }: Showing, { type }: Foc
 }
 
 interface DrawingProps {
-  readonly shown: Showing;
+  readonly shown: VisibleMessages;
   readonly width: number;
   readonly scale: number;
   readonly onZoom: (factor: number) => void;
@@ -188,7 +192,7 @@ interface DrawingProps {
 function Drawing({ shown, width, scale, onZoom }: DrawingProps) {
   const live = useLive();
   const { session, source } = live;
-  const { focus, range } = useWish();
+  const { focus, range } = useMessagesOptions();
   const [ref, size] = useSize<HTMLDivElement>();
   const asked = useWhy(({ open }) =>
     open === null || open.about.type === 'traffic' ? null : open.about,
@@ -206,21 +210,21 @@ function Drawing({ shown, width, scale, onZoom }: DrawingProps) {
   const nodes = lanesOf(items, focus.type === 'all' && stores.length <= ALWAYS_SHOWN ? stores : []);
   const about = { span, regions: regionsOf(items) };
   const lanes = nodes.map((node) => laneIn(diagram, source.live, node, about));
-  const layout = layOut(shown, nodes, { width, height: (size?.height ?? 0) / scale - 1 });
+  const layout = layOutMessages(shown, nodes, { width, height: (size?.height ?? 0) / scale - 1 });
   const selected =
     layout.figures.find((figure) => figure.n === n) ??
     layout.figures.find(
       ({ item }) => item.n === n || (item.type === 'mark' && n !== null && item.command === n),
     ) ??
     null;
-  const isSolid = (figure: Figure): boolean => {
+  const isSolid = (figure: PlacedItem): boolean => {
     const { item } = figure;
     if (past === null || figure === selected || isItemInPast(past, item)) return true;
     return item.type === 'mark' && reasons.some((step) => step.n === item.command);
   };
-  const choose = (figure: Figure | null): void => {
+  const choose = (figure: PlacedItem | null): void => {
     if (figure === null) return select(null);
-    if (range === null) setWish(live, { range: shown.range, isHeld: true });
+    if (range === null) setMessagesOptions(live, { range: shown.range, isHeld: true });
     select({
       type: 'event',
       key: `${figure.n}`,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';
-import { ownLessonLink } from '../../../testing/fixtures/own-lesson.ts';
+import { customLessonLink } from '../../../testing/fixtures/custom-lesson.ts';
 
 test.each([
   ['w1[x] w1[y] c1', true],
@@ -8,7 +8,7 @@ test.each([
   ['w1[x] w1[y] w2[x] c2 c1', false],
 ])('before a crash of %s, the caption says that it commits: %s', async (text, commits) => {
   const schedule = { text, mode: 'optimistic', show: 'crash' };
-  const link = ownLessonLink({ script: [{ id: 'crash', schedule, say: 'Pick a crash.' }] });
+  const link = customLessonLink({ script: [{ id: 'crash', schedule, say: 'Pick a crash.' }] });
   const page = await openPage(`?storage=memory${link}`);
   const caption = page.text(page.css('.schedule-caption p'));
   expect(caption).not.toBe('');

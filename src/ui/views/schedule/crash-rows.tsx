@@ -10,7 +10,7 @@ import {
   pointWords,
   victimWords,
 } from '../../../schedules/pictures/grid-words.ts';
-import type { Crash, CrashResult } from '../../../schedules/runs/crashes.ts';
+import type { ScheduleCrash, CrashResult } from '../../../schedules/runs/crashes.ts';
 import { openByArrow } from './square-keys.ts';
 import type { ScheduleRun } from './use-schedule-run.ts';
 
@@ -23,7 +23,7 @@ const LEFT_TONES: Readonly<Record<CrashResult['left'], string>> = {
 interface Props {
   readonly crashes: ScheduleRun['crashes'];
   /** Only the crashes that pass this test show their result. By default, all do. */
-  readonly isRevealed?: ((crash: Crash) => boolean) | undefined;
+  readonly isRevealed?: ((crash: ScheduleCrash) => boolean) | undefined;
 }
 
 export function CrashRows({ crashes, isRevealed }: Props): ReactNode {

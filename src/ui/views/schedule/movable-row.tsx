@@ -10,10 +10,10 @@ import { showSchedule } from '../../actions/schedule-address.ts';
 import { Icon } from '../../components/icon.tsx';
 import { Menu, MenuItem } from '../../components/menu.tsx';
 import { StepRow, type OnFold } from '../steps/step-row.tsx';
-import type { RowLook } from '../steps/table-parts.ts';
+import type { StepRowProps } from '../steps/table-parts.ts';
 import { movedOnePlace, type StepDrag } from './use-step-drag.ts';
 
-interface Props extends RowLook {
+interface Props extends StepRowProps {
   readonly id: string;
   /** The schedule in the order of the table's rows. */
   readonly shown: Schedule;
@@ -24,7 +24,7 @@ interface Props extends RowLook {
   readonly onEdit: (schedule: Schedule) => void;
 }
 
-const WAYS: Readonly<Record<string, -1 | 1>> = { ArrowUp: -1, ArrowDown: 1 };
+const DIRECTIONS: Readonly<Record<string, -1 | 1>> = { ArrowUp: -1, ArrowDown: 1 };
 
 export function MovableRow({ id, shown, drag, onWhy, onEdit, ...look }: Props): ReactNode {
   const [isOpen, setOpen] = useState(false);
@@ -32,15 +32,15 @@ export function MovableRow({ id, shown, drag, onWhy, onEdit, ...look }: Props): 
   const step = shown.steps[index];
   if (step === undefined) return null;
   const { op } = look.row;
-  const move = (way: -1 | 1): void => {
-    const moved = movedOnePlace(shown, id, way);
+  const move = (direction: -1 | 1): void => {
+    const moved = movedOnePlace(shown, id, direction);
     if (moved !== null) showSchedule(moved);
   };
   const onKeyDown = (event: KeyboardEvent): void => {
-    const way = WAYS[event.key];
-    if (way === undefined) return;
+    const direction = DIRECTIONS[event.key];
+    if (direction === undefined) return;
     event.preventDefault();
-    move(way);
+    move(direction);
   };
   const onPointerDown = (event: PointerEvent<HTMLElement>): void => {
     const { target, currentTarget, button, pointerType } = event;

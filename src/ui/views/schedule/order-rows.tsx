@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { series } from '../../../projections/state/format.ts';
-import { inOrder, orderOf } from '../../../schedules/notation/orders.ts';
+import { inOrder, interleavingOf } from '../../../schedules/notation/orders.ts';
 import { printSchedule } from '../../../schedules/notation/print-schedule.ts';
 import {
   countOutcomes,
@@ -12,7 +12,7 @@ import {
   ordersTitle,
   OUTCOME_WORDS,
 } from '../../../schedules/pictures/grid-words.ts';
-import { OUTCOMES, type ScheduleOutcome } from '../../../schedules/runs/outcome.ts';
+import { OUTCOMES, type OrderOutcome } from '../../../schedules/runs/outcome.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
 import type { Mode } from '../../../sim/mark.ts';
 import { Button } from '../../components/button.tsx';
@@ -84,7 +84,7 @@ function OrderRow({
   const counts = countOutcomes(row);
   const done = OUTCOMES.reduce((sum, outcome) => sum + counts[outcome], 0);
   const isChosen = mode === plan.mode;
-  const current = list.orders.indexOf(orderOf(plan.schedule));
+  const current = list.orders.indexOf(interleavingOf(plan.schedule));
   const textOf = (place: number): string =>
     printSchedule(inOrder(plan.schedule, list.orders[place] ?? ''));
   const open = (place: number): void => onOpen(mode, list.orders[place] ?? '');
@@ -112,7 +112,7 @@ function OrderRow({
       );
     });
   // Each click on a segment of the bar opens the next order with that outcome.
-  const openNext = (outcome: ScheduleOutcome): void => {
+  const openNext = (outcome: OrderOutcome): void => {
     const later = row.indexOf(outcome, current + 1);
     open(later < 0 ? row.indexOf(outcome) : later);
   };

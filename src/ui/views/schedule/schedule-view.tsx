@@ -3,13 +3,13 @@
 
 import { useEffect, useMemo, useState, type ComponentProps, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { Words } from '../../../projections/explanations/narrator/told.ts';
+import type { Wording } from '../../../projections/explanations/narrator/narration.ts';
 import { editionOf, type StepSchedule } from '../../../scenes/scene-format.ts';
 import { planOfStep } from '../../../scenes/step-schedule.ts';
 import { inOrder, isOrderOf } from '../../../schedules/notation/orders.ts';
 import { ordersTitle } from '../../../schedules/pictures/grid-words.ts';
 import type { RunPicture } from '../../../schedules/pictures/run-picture.ts';
-import type { Crash } from '../../../schedules/runs/crashes.ts';
+import type { ScheduleCrash } from '../../../schedules/runs/crashes.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
 import { MODES } from '../../../sim/mark.ts';
 import { exampleOf } from '../../actions/schedule-address.ts';
@@ -22,8 +22,8 @@ import { noteWrongOrder, useFoundOrder } from '../../state/lesson/found-orders.t
 import { isQuestionOpen, stepShown, useScene } from '../../state/lesson/scene-store.ts';
 import { CrashRows } from './crash-rows.tsx';
 import { OrderRows, OutcomeLegend } from './order-rows.tsx';
-import { ScheduleSheet } from './schedule-sheet.tsx';
-import type { Answered } from './use-newest.ts';
+import { ScheduleTableView } from './schedule-table-view.tsx';
+import type { NewestResult } from './use-newest.ts';
 import { useScheduleRun } from './use-schedule-run.ts';
 import { useTurns } from './use-turns.ts';
 import { wordsWithoutRun } from './words-without-run.ts';
@@ -102,7 +102,7 @@ function TurnsPicture({ asked, plan }: PictureProps): ReactNode {
   );
   return (
     <>
-      <Sheet schedule={schedule} table={shown?.answer?.table} turns={choice} />
+      <TableWithRoles schedule={schedule} table={shown?.answer?.table} turns={choice} />
       <Caption
         what={wordsOf(shown).what}
         // The caption keeps its height, so that the buttons above it stay under the pointer.
@@ -136,12 +136,12 @@ function RunsPicture(props: PictureProps): ReactNode {
   const hasCrashes = show === 'crash' || show === 'crashes';
   const run = useScheduleRun(plan, hasCrashes || undefined, show !== 'run', modes);
   const { shown, orders, crashes } = run;
-  const [tried, setTried] = useState<readonly Crash[]>([]);
-  const pick = (crash: Crash | undefined): void => {
+  const [tried, setTried] = useState<readonly ScheduleCrash[]>([]);
+  const pick = (crash: ScheduleCrash | undefined): void => {
     if (crash !== undefined) setTried([...tried, crash]);
     crashes.pick(crash);
   };
-  const wasTried = ({ point, victim }: Crash): boolean =>
+  const wasTried = ({ point, victim }: ScheduleCrash): boolean =>
     tried.some((crash) => crash.point === point && crash.victim === victim);
   const { what, then } = wordsOf(shown);
   const isSecret = useScene(isQuestionOpen);
@@ -154,7 +154,7 @@ function RunsPicture(props: PictureProps): ReactNode {
     plan.schedule.steps.some(({ txn, does }) => txn === crashes.txn && does === 'commit');
   return (
     <>
-      <Sheet
+      <TableWithRoles
         schedule={(shown?.ask.plan ?? plan).schedule}
         table={shown?.answer?.table}
         onFold={run.onFold}
@@ -199,11 +199,11 @@ function RunsPicture(props: PictureProps): ReactNode {
   );
 }
 
-const Sheet = (props: Omit<ComponentProps<typeof ScheduleSheet>, 'roles'>): ReactNode => (
-  <ScheduleSheet {...props} roles={exampleOf(props.schedule)?.roles()} />
-);
+const TableWithRoles = (
+  props: Omit<ComponentProps<typeof ScheduleTableView>, 'roles'>,
+): ReactNode => <ScheduleTableView {...props} roles={exampleOf(props.schedule)?.roles()} />;
 
-const wordsOf = (shown: Answered<unknown, RunPicture> | null): Words =>
+const wordsOf = (shown: NewestResult<unknown, RunPicture> | null): Wording =>
   shown?.answer?.words ?? wordsWithoutRun(shown?.error);
 
 interface CaptionProps {

@@ -134,9 +134,9 @@ export function AddPrompt({
     return form(
       t('{key} starts with', { key: shown(key) }),
       (typed) => {
-        const given = bytesOfPrintable(typed('value'));
+        const entered = bytesOfPrintable(typed('value'));
         setAdding(null);
-        onEdit({ ...schedule, start: given === '' ? others : [...others, [key, given]] });
+        onEdit({ ...schedule, start: entered === '' ? others : [...others, [key, entered]] });
       },
       <Field name="value" label={t('value')} defaultValue={printable(value)} autoFocus />,
     );

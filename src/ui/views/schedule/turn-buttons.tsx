@@ -4,20 +4,20 @@ import type { CSSProperties, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { series } from '../../../projections/state/format.ts';
 import { nameOfTxn } from '../../../schedules/notation/schedule.ts';
-import type { ProgramLeft } from '../../../schedules/pictures/turn-picture.ts';
+import type { RemainingProgram } from '../../../schedules/pictures/turn-picture.ts';
 import { Button } from '../../components/button.tsx';
 import type { TableParts } from '../steps/table-parts.ts';
 
 export interface TurnChoice {
-  readonly programs: readonly ProgramLeft[];
+  readonly programs: readonly RemainingProgram[];
   /** `who` is the program's index in `programs`. */
   readonly give: (who: number) => void;
 }
 
 /** The height of a button and the two lines under it. */
-export const TURN_FEET_HEIGHT = 88;
+export const TURN_FOOTER_HEIGHT = 88;
 
-export function turnFeet(
+export function turnFooters(
   turns: TurnChoice | undefined,
   txnAt: (client: string) => number,
 ): TableParts['feet'] {
@@ -43,7 +43,7 @@ export function turnFeet(
   };
 }
 
-function labelOf({ txn, steps: [step = ''], state }: ProgramLeft): string {
+function labelOf({ txn, steps: [step = ''], state }: RemainingProgram): string {
   const name = nameOfTxn(txn);
   switch (state) {
     case 'ready':

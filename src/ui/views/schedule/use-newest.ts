@@ -5,7 +5,7 @@ import { useEffect, useRef, useState } from 'react';
 import { errorText } from '../../../base/assert.ts';
 import { beginWork } from '../../../browser/protocol/pending-work.ts';
 
-export interface Answered<Ask, Answer> {
+export interface NewestResult<Ask, Answer> {
   readonly ask: Ask;
   /** Null if the work failed. */
   readonly answer: Answer | null;
@@ -16,23 +16,23 @@ export interface Answered<Ask, Answer> {
 export function useNewest<Ask, Answer>(
   ask: Ask | null,
   work: (ask: Ask) => Promise<Answer>,
-): Answered<Ask, Answer> | null {
-  const [answered, setAnswered] = useState<Answered<Ask, Answer> | null>(null);
+): NewestResult<Ask, Answer> | null {
+  const [answered, setAnswered] = useState<NewestResult<Ask, Answer> | null>(null);
   const turn = useRef<Promise<void>>(null);
   useEffect(() => {
     if (ask === null) return undefined;
-    let isWanted = true;
+    let isCurrent = true;
     const end = beginWork('schedule');
     const run = async (): Promise<void> => {
       try {
-        if (isWanted) setAnswered({ ask, answer: await work(ask), error: null });
+        if (isCurrent) setAnswered({ ask, answer: await work(ask), error: null });
       } catch (error) {
         setAnswered({ ask, answer: null, error: errorText(error) });
       }
       end();
     };
     turn.current = turn.current?.then(run) ?? run();
-    return () => void (isWanted = false);
+    return () => void (isCurrent = false);
   }, [ask, work]);
   return ask && answered;
 }

@@ -4,13 +4,13 @@
 import { useMemo, useState } from 'react';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
 import { busiestWriter, txnsOf } from '../../../schedules/notation/schedule.ts';
-import type { RunAsk, RunPicture } from '../../../schedules/pictures/run-picture.ts';
-import type { Crash } from '../../../schedules/runs/crashes.ts';
+import type { RunPictureArgs, RunPicture } from '../../../schedules/pictures/run-picture.ts';
+import type { ScheduleCrash } from '../../../schedules/runs/crashes.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
 import type { Mode } from '../../../sim/mark.ts';
 import type { ScheduleRoute } from '../../actions/schedule-address.ts';
 import type { OnFold } from '../steps/step-row.tsx';
-import { useNewest, type Answered } from './use-newest.ts';
+import { useNewest, type NewestResult } from './use-newest.ts';
 import {
   useCrashSquares,
   useOrderSquares,
@@ -21,14 +21,14 @@ import {
 export interface ScheduleRun {
   readonly plan: RunPlan;
   /** For a moment after an edit, this still belongs to the previous plan. */
-  readonly shown: Answered<RunAsk, RunPicture> | null;
+  readonly shown: NewestResult<RunPictureArgs, RunPicture> | null;
   readonly onFold: OnFold;
   readonly orders: OrderSquares;
   readonly crashes: CrashSquares & {
     readonly isShown: boolean;
     readonly txn: number;
-    readonly picked: Crash | undefined;
-    readonly pick: (crash: Crash | undefined) => void;
+    readonly picked: ScheduleCrash | undefined;
+    readonly pick: (crash: ScheduleCrash | undefined) => void;
   };
 }
 
@@ -43,28 +43,32 @@ export function areSquaresDone({ plan, shown, orders, crashes }: ScheduleRun): b
     : orders.modes.every((mode) => orders.rows[mode]?.includes(undefined) === false);
 }
 
-const draw = (ask: RunAsk): Promise<RunPicture> => experimentThreads().work('schedulePicture', ask);
+const draw = (ask: RunPictureArgs): Promise<RunPicture> =>
+  experimentThreads().work('schedulePicture', ask);
 
 /** Other orders and crashes run only if `needsSquares` is set. The orders run in the given `modes`, or else in all. */
 export function useScheduleRun(
   plan: RunPlan,
   crashes: ScheduleRoute['crashes'],
-  wantsSquares = true,
+  needsSquares = true,
   modes?: readonly Mode[],
 ): ScheduleRun {
   const showsCrashes = crashes !== undefined;
   const txn =
     txnsOf(plan.schedule).find((each) => each === crashes) ?? busiestWriter(plan.schedule);
   // A crash and the collapsed rows refer to one run, so they are reset with it.
-  const [changed, change] = useState<RunAsk>({ plan });
+  const [changed, change] = useState<RunPictureArgs>({ plan });
   const isCurrent =
     changed.plan === plan &&
     (changed.crash === undefined || (showsCrashes && changed.crash.txn === txn));
-  const ask = useMemo((): RunAsk => (isCurrent ? changed : { plan }), [isCurrent, changed, plan]);
+  const ask = useMemo(
+    (): RunPictureArgs => (isCurrent ? changed : { plan }),
+    [isCurrent, changed, plan],
+  );
   const shown = useNewest(hasSteps(plan) ? ask : null, draw);
   // Wait for the picture first, so that fast typing does not start a search for each letter.
-  const isDrawn = wantsSquares && shown?.ask.plan === plan;
-  const pick = (crash: Crash | undefined): void => change({ plan, crash });
+  const isDrawn = needsSquares && shown?.ask.plan === plan;
+  const pick = (crash: ScheduleCrash | undefined): void => change({ plan, crash });
   return {
     plan,
     shown,

@@ -14,13 +14,13 @@ import {
 } from '../../../schedules/notation/orders.ts';
 import { printSchedule } from '../../../schedules/notation/print-schedule.ts';
 import { runEveryCrash, runEveryOrder, type CrashGrid } from '../../../schedules/run-many.ts';
-import type { ScheduleOutcome } from '../../../schedules/runs/outcome.ts';
+import type { OrderOutcome } from '../../../schedules/runs/outcome.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
 import { MODES, type Mode } from '../../../sim/mark.ts';
 
-type Rows = Partial<Record<Mode, readonly (ScheduleOutcome | undefined)[]>>;
+type Rows = Partial<Record<Mode, readonly (OrderOutcome | undefined)[]>>;
 
-interface Found {
+interface OrderResults {
   /** A key for the transactions' programs. Reordering steps changes neither it nor the squares. */
   readonly programs: string;
   readonly rows: Rows;
@@ -28,12 +28,17 @@ interface Found {
   readonly error: string | null;
 }
 
-const nothingFor = (programs: string): Found => ({ programs, rows: {}, asked: [], error: null });
+const emptyResults = (programs: string): OrderResults => ({
+  programs,
+  rows: {},
+  asked: [],
+  error: null,
+});
 
 /** A global store, so that the squares survive a visit to one run in the workbench. */
-const useFound = create<Found>()(() => nothingFor(''));
+const useOrderResults = create<OrderResults>()(() => emptyResults(''));
 
-export interface OrderSquares extends Pick<Found, 'rows' | 'error'> {
+export interface OrderSquares extends Pick<OrderResults, 'rows' | 'error'> {
   readonly list: OrderList;
   /** The modes that have a row. */
   readonly offered: readonly Mode[];
@@ -50,7 +55,7 @@ async function runMissing(
 ): Promise<void> {
   const places = new Map(orders.map((order, place) => [order, place]));
   for (const mode of modes) {
-    const known = useFound.getState().rows[mode];
+    const known = useOrderResults.getState().rows[mode];
     const row = orders.map((_, place) => known?.[place]);
     const missing = orders.filter((_, place) => row[place] === undefined);
     await runEveryOrder({ ...plan, mode }, missing, {
@@ -58,7 +63,7 @@ async function runMissing(
       signal,
       onResult: (order, { outcome }) => {
         row[places.get(order) ?? 0] = outcome;
-        useFound.setState(({ rows }) => ({ rows: { ...rows, [mode]: [...row] } }));
+        useOrderResults.setState(({ rows }) => ({ rows: { ...rows, [mode]: [...row] } }));
       },
     });
   }
@@ -67,35 +72,37 @@ async function runMissing(
 /** While `isEnabled` is false, the workers are left free for other work. */
 export function useOrderSquares(
   plan: RunPlan,
-  isWanted: boolean,
+  isEnabled: boolean,
   offered: readonly Mode[] = MODES,
 ): OrderSquares {
   const { schedule, mode, edition, without } = plan;
   const programs = JSON.stringify([printSchedule(serialForm(schedule)), edition, without]);
-  const stored = useFound();
-  const { rows, asked, error } = stored.programs === programs ? stored : nothingFor(programs);
+  const stored = useOrderResults();
+  const { rows, asked, error } = stored.programs === programs ? stored : emptyResults(programs);
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- The list depends only on the programs.
   const list = useMemo(() => listOrders(schedule), [programs]);
   const others = list.orders.length > ALL_MODES_MAX ? asked : offered;
   const modes = [...new Set([mode, ...others])];
-  const wanted = modes.join();
+  const modesKey = modes.join();
   useEffect(() => {
-    if (useFound.getState().programs !== programs) useFound.setState(nothingFor(programs));
-    if (!isWanted) return undefined;
-    const left = new AbortController();
-    asWork('orders', runMissing(plan, list, modes, left.signal)).catch(
-      (thrown: unknown) => left.signal.aborted || useFound.setState({ error: errorText(thrown) }),
+    if (useOrderResults.getState().programs !== programs)
+      useOrderResults.setState(emptyResults(programs));
+    if (!isEnabled) return undefined;
+    const controller = new AbortController();
+    asWork('orders', runMissing(plan, list, modes, controller.signal)).catch(
+      (thrown: unknown) =>
+        controller.signal.aborted || useOrderResults.setState({ error: errorText(thrown) }),
     );
-    return () => left.abort();
+    return () => controller.abort();
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- A moved step must not start the search again.
-  }, [programs, wanted, isWanted]);
+  }, [programs, modesKey, isEnabled]);
   return {
     list,
     rows,
     error,
     offered,
     modes,
-    ask: (added) => useFound.setState({ asked: [...asked, added] }),
+    ask: (added) => useOrderResults.setState({ asked: [...asked, added] }),
   };
 }
 
@@ -105,14 +112,14 @@ export interface CrashSquares {
   readonly error: string | null;
 }
 
-export function useCrashSquares(plan: RunPlan, txn: number, isWanted: boolean): CrashSquares {
+export function useCrashSquares(plan: RunPlan, txn: number, isEnabled: boolean): CrashSquares {
   const [found, setFound] = useState<
     CrashSquares & { readonly plan: RunPlan; readonly txn: number }
   >();
   useEffect(() => {
-    if (!isWanted) return undefined;
-    const left = new AbortController();
-    const { signal } = left;
+    if (!isEnabled) return undefined;
+    const controller = new AbortController();
+    const { signal } = controller;
     const onGrid = (grid: CrashGrid): void => setFound({ plan, txn, grid, error: null });
     asWork(
       'crashes',
@@ -121,7 +128,7 @@ export function useCrashSquares(plan: RunPlan, txn: number, isWanted: boolean): 
       (thrown: unknown) =>
         signal.aborted || setFound({ plan, txn, grid: null, error: errorText(thrown) }),
     );
-    return () => left.abort();
-  }, [plan, txn, isWanted]);
+    return () => controller.abort();
+  }, [plan, txn, isEnabled]);
   return found?.plan === plan && found.txn === txn ? found : { grid: null, error: null };
 }

@@ -19,9 +19,9 @@ export function asShown(schedule: Schedule, { stepAt }: ScheduleTable): Schedule
 }
 
 /** Null if the step is already as far up (−1) or down (1) as it can go. */
-export function movedOnePlace(shown: Schedule, id: string, way: -1 | 1): Schedule | null {
+export function movedOnePlace(shown: Schedule, id: string, direction: -1 | 1): Schedule | null {
   const from = stepIds(shown).indexOf(id);
-  const to = nextOtherStep(shown, from, way);
+  const to = nextOtherStep(shown, from, direction);
   return to === null ? null : moveStep(shown, from, to);
 }
 

@@ -3,27 +3,28 @@
 
 import { useMemo, useState } from 'react';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
-import type { TurnAsk, TurnPicture } from '../../../schedules/pictures/turn-picture.ts';
+import type { TurnRequest, TurnPicture } from '../../../schedules/pictures/turn-picture.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
 import type { TurnChoice } from './turn-buttons.tsx';
-import { useNewest, type Answered } from './use-newest.ts';
+import { useNewest, type NewestResult } from './use-newest.ts';
 
 export interface Turns {
   /** The choices so far. */
   readonly given: string;
   /** For a moment after a choice, this still belongs to the previous one. */
-  readonly shown: Answered<TurnAsk, TurnPicture> | null;
+  readonly shown: NewestResult<TurnRequest, TurnPicture> | null;
   /** The `turns` prop for a `ScheduleTableView`, or undefined until there is a picture. */
   readonly choice: TurnChoice | undefined;
   readonly undo: () => void;
   readonly restart: () => void;
 }
 
-const draw = (ask: TurnAsk): Promise<TurnPicture> => experimentThreads().work('scheduleTurns', ask);
+const draw = (ask: TurnRequest): Promise<TurnPicture> =>
+  experimentThreads().work('scheduleTurns', ask);
 
 /** `plan` must keep its identity across renders, because a new plan starts over. The run begins after the turns in `first`. */
 export function useTurns(plan: RunPlan, first = ''): Turns {
-  const [chosen, choose] = useState<TurnAsk>({ plan, given: first });
+  const [chosen, choose] = useState<TurnRequest>({ plan, given: first });
   const ask = useMemo(() => (chosen.plan === plan ? chosen : { plan, given: '' }), [chosen, plan]);
   const { given } = ask;
   const answered = useNewest(ask, draw);

@@ -14,7 +14,7 @@ import { useSteps } from '../../state/selection/steps-store.ts';
 import { StepButtons } from './step-buttons.tsx';
 import { ClientHead, KeyHead } from './step-heads.tsx';
 import { keyOfRow, StepRow, type OnFold } from './step-row.tsx';
-import type { RowLook, TableParts } from './table-parts.ts';
+import type { StepRowProps, TableParts } from './table-parts.ts';
 
 interface LiveTools {
   readonly canAct: boolean;
@@ -60,7 +60,7 @@ export function useLiveParts(table: StepsTable, tools: LiveTools, adders: ReactN
 function LiveRow({
   canAct,
   ...look
-}: RowLook & LiveTools & { readonly isNewest: boolean }): ReactNode {
+}: StepRowProps & LiveTools & { readonly isNewest: boolean }): ReactNode {
   const live = useLive();
   const { op, undo } = look.row;
   const onWhy =

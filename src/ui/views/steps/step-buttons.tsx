@@ -4,7 +4,7 @@
 import { useEffect, useRef, type CSSProperties, type MouseEvent, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
-import type { Column } from '../../../projections/explanations/actions/step-column.ts';
+import type { StepColumn } from '../../../projections/explanations/actions/step-column.ts';
 import { STEP_VERBS } from '../../../projections/pictures/steps/step-words.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { takeHelp, takeStep } from '../../actions/take-step.ts';
@@ -88,7 +88,7 @@ const MORE = [
   ['scan', 'search'],
 ] as const;
 
-function Ready({ column }: { readonly column: Column }): ReactNode {
+function Ready({ column }: { readonly column: StepColumn }): ReactNode {
   const { client, isOpen, mustRollBack, help } = column;
   const live = useLive();
   const rollBack = (): Promise<void> => takeStep(live, client, { does: 'rollback' });
@@ -129,7 +129,7 @@ function Ready({ column }: { readonly column: Column }): ReactNode {
   );
 }
 
-function Commit({ column: { client, isOpen, mode } }: { readonly column: Column }): ReactNode {
+function Commit({ column: { client, isOpen, mode } }: { readonly column: StepColumn }): ReactNode {
   const live = useLive();
   const commit = (stepwise: boolean): Promise<void> =>
     takeStep(live, client, { does: 'commit', stepwise });
@@ -163,7 +163,7 @@ function Commit({ column: { client, isOpen, mode } }: { readonly column: Column 
 function Waiting({
   column: { client, state, reason, help },
 }: {
-  readonly column: Column;
+  readonly column: StepColumn;
 }): ReactNode {
   const live = useLive();
   const goOn = (toEnd: boolean): Promise<void> =>

@@ -2,7 +2,10 @@
 
 import type { CSSProperties, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { columnOf, type Column } from '../../../projections/explanations/actions/step-column.ts';
+import {
+  columnOf,
+  type StepColumn,
+} from '../../../projections/explanations/actions/step-column.ts';
 import type { KeyStack } from '../../../projections/pictures/steps/key-stacks.ts';
 import { MODE_WORDS } from '../../../projections/pictures/steps/step-words.ts';
 import { nameIn, nodeName, shown } from '../../../projections/state/format.ts';
@@ -10,15 +13,15 @@ import type { World } from '../../../projections/state/world.ts';
 import { pdLeader } from '../../../projections/topics/cluster/pd-group.ts';
 import { MODES } from '../../../sim/mark.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
-import { giveAndSettle } from '../../actions/take-step.ts';
+import { issueAndSettle } from '../../actions/take-step.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Menu, MenuItem, MenuLine } from '../../components/menu.tsx';
 import { useLive, useModel, useStageModel } from '../../state/cluster/live.ts';
-import { setWay, useSteps } from '../../state/selection/steps-store.ts';
+import { setTxnOptions, useSteps } from '../../state/selection/steps-store.ts';
 import { select } from '../../state/selection/viewer-store.ts';
 
-export const useColumn = (client: NodeId): Column =>
+export const useColumn = (client: NodeId): StepColumn =>
   useStageModel((world) => columnOf(world, client), [client]);
 
 interface HeadProps {
@@ -54,7 +57,7 @@ export function ClientHead({
       {canAct && type !== null && (
         <Button
           look="text"
-          onClick={({ detail }) => detail < 2 && void giveAndSettle(live, { type, node: client })}
+          onClick={({ detail }) => detail < 2 && void issueAndSettle(live, { type, node: client })}
         >
           {type === 'kill'
             ? t('Kill {name}', { name: client })
@@ -73,15 +76,15 @@ const PATHS = {
 export function ModeMenu({
   column: { client, name, mode, isOpen },
 }: {
-  readonly column: Column;
+  readonly column: StepColumn;
 }): ReactNode {
-  const way = useSteps(({ ways }) => ways[client]) ?? {};
-  const next = way.mode ?? mode;
+  const options = useSteps(({ ways }) => ways[client]) ?? {};
+  const next = options.mode ?? mode;
   const paths = ['asyncCommit', 'onePc'] as const;
   const words = [
     client,
     MODE_WORDS[isOpen ? mode : next]()[0],
-    ...paths.flatMap((path) => (way[path] && !isOpen ? PATHS[path]()[0] : [])),
+    ...paths.flatMap((path) => (options[path] && !isOpen ? PATHS[path]()[0] : [])),
   ];
   const item = (
     role: string,
@@ -118,14 +121,14 @@ export function ModeMenu({
       )}
       {MODES.map((each) =>
         item('menuitemradio', each === next, MODE_WORDS[each](), () =>
-          setWay(client, { ...way, mode: each }),
+          setTxnOptions(client, { ...options, mode: each }),
         ),
       )}
       <MenuLine />
       {paths.map((path) => {
-        const { [path]: isOn = false, ...rest } = way;
+        const { [path]: isOn = false, ...rest } = options;
         return item('menuitemcheckbox', isOn, PATHS[path](), () =>
-          setWay(client, isOn ? rest : { ...way, [path]: true }),
+          setTxnOptions(client, isOn ? rest : { ...options, [path]: true }),
         );
       })}
     </Menu>
@@ -178,7 +181,7 @@ function KeyItems({ stack: { key, leader } }: { readonly stack: KeyStack }): Rea
         key={node}
         icon={type}
         aside={aside}
-        onSelect={() => void giveAndSettle(live, { type, node })}
+        onSelect={() => void issueAndSettle(live, { type, node })}
       >
         {type === 'kill' ? t('Kill {name}', { name }) : t('Restart {name}', { name })}
       </MenuItem>

@@ -4,20 +4,23 @@ import type { ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { bytesOfPrintable, printable } from '../../../base/printable.ts';
 import { t } from '../../../language/translate.ts';
-import { CHANGE, type HandStep } from '../../../projections/explanations/actions/offer.ts';
+import {
+  RELATIVE_VALUE,
+  type ManualStep,
+} from '../../../projections/explanations/actions/offer.ts';
 import { proposedValue } from '../../../projections/explanations/actions/step-column.ts';
 import { STEP_VERBS } from '../../../projections/pictures/steps/step-words.ts';
 import { shown } from '../../../projections/state/format.ts';
 import { chooseKey, takeStep } from '../../actions/take-step.ts';
 import { Button } from '../../components/button.tsx';
 import { useLive } from '../../state/cluster/live.ts';
-import { setDraft, type Draft } from '../../state/selection/steps-store.ts';
+import { setDraft, type StepDraft } from '../../state/selection/steps-store.ts';
 import { Field, Prompt } from './prompt-form.tsx';
 
 /** `+10` adds to the value, and `=-5` writes exactly what follows the equals sign. */
-function writeOf(does: 'write' | 'insert', key: Bytes, typed: string): HandStep {
+function writeOf(does: 'write' | 'insert', key: Bytes, typed: string): ManualStep {
   const change = typed.normalize('NFKC').replace('−', '-').replace(/\s/g, '');
-  if (does === 'write' && CHANGE.test(change)) return { does, key, by: Number(change) };
+  if (does === 'write' && RELATIVE_VALUE.test(change)) return { does, key, by: Number(change) };
   return { does, key, value: bytesOfPrintable(typed.replace(/^=(?=[+-]\d+$)/, '')) };
 }
 
@@ -25,7 +28,7 @@ export function StepPrompt({
   draft,
   keys,
 }: {
-  readonly draft: Draft;
+  readonly draft: StepDraft;
   readonly keys: readonly Bytes[];
 }): ReactNode {
   const live = useLive();
@@ -71,7 +74,7 @@ export function StepPrompt({
           name="value"
           label={t('value')}
           required
-          defaultValue={CHANGE.test(proposed) ? `=${proposed}` : proposed}
+          defaultValue={RELATIVE_VALUE.test(proposed) ? `=${proposed}` : proposed}
         />
         {send}
       </Prompt>

@@ -2,15 +2,15 @@
 
 import type { ComponentProps, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { Row } from '../../../projections/pictures/steps/row.ts';
+import type { StepsRow } from '../../../projections/pictures/steps/row.ts';
 import { rowText } from '../../../projections/pictures/steps/steps-text.ts';
 import { Icon } from '../../components/icon.tsx';
-import type { RowLook } from './table-parts.ts';
+import type { StepRowProps } from './table-parts.ts';
 
 export type OnFold = (step: number, isOpen: boolean) => void;
 
 /** The children are rendered after the row's text. */
-interface Props extends RowLook, Omit<ComponentProps<'li'>, 'style'> {
+interface Props extends StepRowProps, Omit<ComponentProps<'li'>, 'style'> {
   readonly onFold?: OnFold | undefined;
   /** If set, the row's label becomes a button that calls this. */
   readonly onWhy?: (() => void) | undefined;
@@ -86,12 +86,12 @@ export function StepRow({
 }
 
 /** The names by which a lesson's highlights find a row. */
-const namesOf = ({ client, txn }: Row, isNewest = false): string[] => [
+const namesOf = ({ client, txn }: StepsRow, isNewest = false): string[] => [
   ...(client === null ? [] : [`client:${client}`]),
   ...(txn === '' ? [] : [`txn:${txn}`]),
   ...(isNewest ? ['mark:newest'] : []),
 ];
 
 /** A step's first row keeps its element when the step expands, so that the focus stays on its arrow. */
-export const keyOfRow = ({ id, fold, step }: Row): string =>
+export const keyOfRow = ({ id, fold, step }: StepsRow): string =>
   fold === undefined ? id : `fold/${step}`;

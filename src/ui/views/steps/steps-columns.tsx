@@ -9,18 +9,18 @@ import { shown } from '../../../projections/state/format.ts';
 import { Icon } from '../../components/icon.tsx';
 import {
   INDENT,
-  linesOf,
+  stepLinesOf,
   ROW_GAP,
   START_HEIGHT,
   stepsLayout,
-  type Line,
-  type Span,
+  type StepLine,
+  type ColumnSpan,
   type StepsLayout,
 } from './steps-layout.ts';
 import type { TableParts } from './table-parts.ts';
 
 /** The cells of the header, and of the footer, share one grid area, so the tallest sets its height. */
-const cell = ({ left, width }: Span): { marginLeft: number; width: number } => ({
+const cell = ({ left, width }: ColumnSpan): { marginLeft: number; width: number } => ({
   marginLeft: left,
   width,
 });
@@ -70,7 +70,7 @@ export function StepsColumns({
           })}
         </ol>
         <svg className="steps-lines" aria-hidden="true">
-          {linesOf(table, layout).map((line) => (
+          {stepLinesOf(table, layout).map((line) => (
             <Arrow key={line.id} line={line} />
           ))}
         </svg>
@@ -87,7 +87,7 @@ export function StepsColumns({
   );
 }
 
-const TONES: Readonly<Record<Line['type'], string>> = {
+const TONES: Readonly<Record<StepLine['type'], string>> = {
   read: 'replication',
   ask: 'replication',
   bracket: 'replication',
@@ -100,7 +100,7 @@ const TONES: Readonly<Record<Line['type'], string>> = {
   circle: 'fault',
 };
 
-const Arrow = ({ line: { type, path, dot, tip } }: { readonly line: Line }): ReactNode => (
+const Arrow = ({ line: { type, path, dot, tip } }: { readonly line: StepLine }): ReactNode => (
   <g data-tone={TONES[type]} data-type={type}>
     <path d={path} />
     {dot && <circle cx={dot.x} cy={dot.y} r={3.5} />}

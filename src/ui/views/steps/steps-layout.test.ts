@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
 import { stepsTable } from '../../../projections/pictures/steps/steps-table.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
-import { linesOf, stepsLayout, type Span } from './steps-layout.ts';
+import { stepLinesOf, stepsLayout, type ColumnSpan } from './steps-layout.ts';
 
-const rightOf = ({ left, width }: Span): number => left + width;
+const rightOf = ({ left, width }: ColumnSpan): number => left + width;
 
 /** Each step is written as `c1 read ann`. */
 async function drawn(...steps: string[]) {
@@ -12,7 +12,7 @@ async function drawn(...steps: string[]) {
   await runAll(lab, ['wait 3s', ...steps.map((step) => step.replace(' ', ': try step '))]);
   const table = stepsTable(lab.world, lab.conductor.now);
   const layout = stepsLayout(table, 1000);
-  const all = linesOf(table, layout);
+  const all = stepLinesOf(table, layout);
   expect(new Set(all.map(({ id }) => id)).size).toBe(all.length);
   const row = (client: string, type: string) => {
     const place = table.rows.findLastIndex((each) => each.client === client && each.type === type);

@@ -1,12 +1,12 @@
 // Lays out the columns, rows and connecting lines of the table of steps. The keys go between the first two clients.
 
 import type { Bytes } from '../../../base/bytes.ts';
-import type { Link, Row } from '../../../projections/pictures/steps/row.ts';
+import type { KeyLink, StepsRow } from '../../../projections/pictures/steps/row.ts';
 import type { StepsTable } from '../../../projections/pictures/steps/steps-table.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { Point } from '../../drawing/geometry.ts';
 
-export interface Span {
+export interface ColumnSpan {
   readonly left: number;
   readonly width: number;
 }
@@ -15,9 +15,9 @@ export interface StepsLayout {
   readonly width: number;
   readonly height: number;
   /** The span of all the keys. */
-  readonly middle: Span;
-  readonly client: (client: NodeId) => Span;
-  readonly key: (key: Bytes) => Span;
+  readonly middle: ColumnSpan;
+  readonly client: (client: NodeId) => ColumnSpan;
+  readonly key: (key: Bytes) => ColumnSpan;
   /** The top of a row, or the bottom of the table for an index past the last row. */
   readonly top: (row: number) => number;
 }
@@ -25,7 +25,7 @@ export interface StepsLayout {
 const MARGIN = 20;
 const KEY_GAP = 12;
 const CLIENT_GAP = 16;
-const CLIENT_LEAST = 232;
+const CLIENT_MIN = 232;
 export const ROW_GAP = 5;
 export const INDENT = 18;
 /** A lock that is still held extends this far below the last row, to leave room for its remaining time. */
@@ -34,7 +34,7 @@ const TAIL = 20;
 export const START_HEIGHT = 18;
 
 /** A transaction's start needs no height of its own if it can sit beside another column's row. */
-function heightOf({ type, why, client }: Row, above: Row | undefined): number {
+function heightOf({ type, why, client }: StepsRow, above: StepsRow | undefined): number {
   if (type === 'gap') return 34;
   if (type !== 'start') return (why === undefined ? 30 : 46) + ROW_GAP;
   const isFree =
@@ -42,16 +42,20 @@ function heightOf({ type, why, client }: Row, above: Row | undefined): number {
   return isFree ? 0 : START_HEIGHT;
 }
 
-const within = (least: number, value: number, most: number): number =>
+const clampRounded = (least: number, value: number, most: number): number =>
   Math.round(Math.max(least, Math.min(value, most)));
 
 export function stepsLayout({ clients, stacks, rows }: StepsTable, room: number): StepsLayout {
   const count = stacks.length;
   const fixed = 2 * MARGIN + (clients.length - 2) * CLIENT_GAP + Math.max(0, count - 1) * KEY_GAP;
-  const keyWidth = within(84, (room - fixed - 64 - clients.length * 280) / Math.max(1, count), 120);
+  const keyWidth = clampRounded(
+    84,
+    (room - fixed - 64 - clients.length * 280) / Math.max(1, count),
+    120,
+  );
   const rest = room - fixed - count * keyWidth;
-  const clientWidth = within(CLIENT_LEAST, (rest - 64) / clients.length, 320);
-  const reach = within(24, Math.floor((rest - clients.length * clientWidth) / 2), 140);
+  const clientWidth = clampRounded(CLIENT_MIN, (rest - 64) / clients.length, 320);
+  const reach = clampRounded(24, Math.floor((rest - clients.length * clientWidth) / 2), 140);
   const whole = fixed + count * keyWidth + clients.length * clientWidth + 2 * reach;
   const start = MARGIN + Math.max(0, Math.floor((room - whole) / 2));
   const middle = {
@@ -82,9 +86,9 @@ export function stepsLayout({ clients, stacks, rows }: StepsTable, room: number)
   };
 }
 
-export interface Line {
+export interface StepLine {
   readonly id: string;
-  readonly type: Link['type'] | 'bracket' | 'circle';
+  readonly type: KeyLink['type'] | 'bracket' | 'circle';
   readonly path: string;
   readonly dot?: Point;
   /** The arrowhead, which points right if `way` is 1. */
@@ -94,7 +98,7 @@ export interface Line {
 /** The point where lines attach to a row, and the direction from there to the keys. */
 function anchorOf(
   layout: StepsLayout,
-  { client, isPart }: Row,
+  { client, isPart }: StepsRow,
   place: number,
 ): Point & { way: number } {
   const { left, width } = layout.client(client ?? '');
@@ -104,9 +108,10 @@ function anchorOf(
     : { x: left + (isPart ? INDENT : 0), y, way: -1 };
 }
 
-const edgeOf = ({ left, width }: Span, way: number): number => (way > 0 ? left : left + width);
+const edgeOf = ({ left, width }: ColumnSpan, way: number): number =>
+  way > 0 ? left : left + width;
 
-export function linesOf(table: StepsTable, layout: StepsLayout): Line[] {
+export function stepLinesOf(table: StepsTable, layout: StepsLayout): StepLine[] {
   return table.rows.flatMap((row, place) => [
     ...row.links.flatMap((link, i) =>
       lineOf(table, layout, place, link).map((line) => ({ ...line, id: `${row.id}/${i}` })),
@@ -120,8 +125,8 @@ function lineOf(
   { rows, stacks }: StepsTable,
   layout: StepsLayout,
   place: number,
-  link: Link,
-): Omit<Line, 'id'>[] {
+  link: KeyLink,
+): Omit<StepLine, 'id'>[] {
   const { key, type, commitTs } = link;
   const row = rows[place];
   const { versions, locks = [] } = stacks.find((stack) => stack.key === key) ?? {};
@@ -166,7 +171,7 @@ function lineOf(
   return [{ type, path, dot: { x, y: from }, tip }];
 }
 
-function bracketOf(layout: StepsLayout, { id, bracket = [] }: Row, place: number): Line[] {
+function bracketOf(layout: StepsLayout, { id, bracket = [] }: StepsRow, place: number): StepLine[] {
   const [first] = bracket;
   if (first === undefined) return [];
   const { left } = layout.key(first);
@@ -180,9 +185,9 @@ function bracketOf(layout: StepsLayout, { id, bracket = [] }: Row, place: number
 function circleOf(
   { rows, stacks }: StepsTable,
   layout: StepsLayout,
-  { id, circle = [] }: Row,
+  { id, circle = [] }: StepsRow,
   last: number,
-): Line[] {
+): StepLine[] {
   const waits = circle.flatMap(({ startTs, key }) => {
     const place = rows.findLastIndex(
       (row, i) =>

@@ -7,14 +7,17 @@ import { bytesOfPrintable } from '../../../base/printable.ts';
 import { t } from '../../../language/translate.ts';
 import { freeNames } from '../../../projections/explanations/actions/key-kinds.ts';
 import { stepsHeadline } from '../../../projections/explanations/actions/steps-headline.ts';
-import type { StepsTable, TableAsk } from '../../../projections/pictures/steps/steps-table.ts';
+import type {
+  StepsTable,
+  StepsTableOptions,
+} from '../../../projections/pictures/steps/steps-table.ts';
 import { unitsOf } from '../../../projections/topics/attempts/units.ts';
 import { verdictWords } from '../../../projections/topics/attempts/verdict-words.ts';
 import { ALL_CLIENTS } from '../../../sim/cluster-config.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { actAll } from '../../actions/act.ts';
-import { offersSchedules, takeOverTable } from '../../actions/schedule-ways.ts';
+import { offersSchedules, openAsSchedule } from '../../actions/open-schedule.ts';
 import { Button } from '../../components/button.tsx';
 import type { ViewProps } from '../../drawing/view-props.ts';
 import { useRoute } from '../../navigation/navigate.ts';
@@ -22,7 +25,7 @@ import { isOnBench } from '../../navigation/route.ts';
 import { useLive, useModel, useSessionState } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
-import { useSaying } from '../../state/selection/view-words.ts';
+import { useHeadline } from '../../state/selection/view-words.ts';
 import { narration } from '../../state/view/narration.ts';
 import { useBrokenInvariants } from '../../state/view/use-violations.ts';
 import { useLiveParts } from './live-parts.tsx';
@@ -39,12 +42,12 @@ export function StepsView(props: ViewProps): ReactNode {
   const broken = useBrokenInvariants();
   const canAct = useRoute(isOnBench);
   const isSecret = useScene(hidesVerdict);
-  useSaying(
+  useHeadline(
     useModel(
       (world, now) => {
         // An empty table's headline is about its buttons.
-        const speaks = !isSecret && (canAct || unitsOf(world).some(({ isSetup }) => !isSetup));
-        return (speaks && stepsHeadline(world, narration(world, now, broken))) || {};
+        const hasHeadline = !isSecret && (canAct || unitsOf(world).some(({ isSetup }) => !isSetup));
+        return (hasHeadline && stepsHeadline(world, narration(world, now, broken))) || {};
       },
       [broken, canAct, isSecret],
     ),
@@ -53,24 +56,24 @@ export function StepsView(props: ViewProps): ReactNode {
 }
 
 function Table({ width, height, scale, phone, isPresented }: ViewProps): ReactNode {
-  const [ask, setAsk] = useState<TableAsk>({});
+  const [ask, setAsk] = useState<StepsTableOptions>({});
   const table = useTable(ask);
   const canAct = useRoute(isOnBench);
   const { rows, hiddenKeys, hiddenTransactions, verdict } = table;
   const scroller = useRef<HTMLDivElement>(null);
   const newest = useModel((world) => world.transactions.log.at(-1)?.n, []);
   // Expanding a row does not change this key, so it does not scroll.
-  const news = [newest, rows.at(-1)?.step, height].join();
+  const scrollKey = [newest, rows.at(-1)?.step, height].join();
   const followed = useRef('');
   useLayoutEffect(() => {
-    if (scroller.current === null || followed.current === news) return;
-    followed.current = news;
+    if (scroller.current === null || followed.current === scrollKey) return;
+    followed.current = scrollKey;
     scroller.current.scrollTop = scroller.current.scrollHeight;
-  }, [news]);
+  }, [scrollKey]);
   const Form = phone || (width < COLUMNS_FROM && !isPresented) ? StepsList : StepsColumns;
   const live = useLive();
   const everyOrder = offersSchedules(live) && (
-    <Button look="text" onClick={() => void takeOverTable(live)}>
+    <Button look="text" onClick={() => void openAsSchedule(live)}>
       {t('Try every order')}
     </Button>
   );

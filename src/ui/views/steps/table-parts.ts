@@ -4,12 +4,12 @@
 import type { CSSProperties, ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import type { KeyStack } from '../../../projections/pictures/steps/key-stacks.ts';
-import type { Row } from '../../../projections/pictures/steps/row.ts';
+import type { StepsRow } from '../../../projections/pictures/steps/row.ts';
 import type { StepsTable } from '../../../projections/pictures/steps/steps-table.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 
-export interface RowLook {
-  readonly row: Row;
+export interface StepRowProps {
+  readonly row: StepsRow;
   readonly style?: CSSProperties;
   /** Whether the row names its transaction, as it must in the list layout. */
   readonly isNamed?: boolean;
@@ -18,7 +18,7 @@ export interface RowLook {
 /** The row and header functions must return elements with React keys. */
 export interface TableParts {
   readonly table: StepsTable;
-  readonly row: (look: RowLook, place: number) => ReactNode;
+  readonly row: (look: StepRowProps, place: number) => ReactNode;
   readonly clientHead: (client: NodeId, style: CSSProperties) => ReactNode;
   readonly keyHead: (stack: KeyStack, style?: CSSProperties) => ReactNode;
   /** The note about omitted transactions and keys. */

@@ -4,9 +4,9 @@ import { missingAccounts } from '../../../projections/explanations/actions/step-
 import {
   stepsTable,
   type StepsTable,
-  type TableAsk,
+  type StepsTableOptions,
 } from '../../../projections/pictures/steps/steps-table.ts';
-import { partsOf } from '../../../scenes/scene-picture.ts';
+import { shownParts } from '../../../scenes/scene-picture.ts';
 import { useStageModel } from '../../state/cluster/live.ts';
 import {
   isPremisePlaying,
@@ -15,7 +15,7 @@ import {
   useScene,
   type SceneState,
 } from '../../state/lesson/scene-store.ts';
-import { voiceAt } from '../../state/lesson/scene-voice.ts';
+import { perspectiveAt } from '../../state/lesson/scene-perspective.ts';
 
 /** Whether to hide the verdict and its marks, which could give away the answer to a lesson's question. */
 export const hidesVerdict = (scene: SceneState): boolean =>
@@ -28,10 +28,10 @@ const isAtPremise = ({ scene, steps, touched }: SceneState): boolean =>
 const showsNewestOnly = (state: SceneState): boolean =>
   state.scene !== null &&
   !state.touched &&
-  partsOf(state.scene, stepShown(state)).includes('newest');
+  shownParts(state.scene, stepShown(state)).includes('newest');
 
 /** `ask` must have a stable identity across renders. */
-export function useTable(ask: TableAsk): StepsTable {
+export function useTable(ask: StepsTableOptions): StepsTable {
   const scene = useScene();
   return useStageModel(
     (world, now) =>
@@ -40,7 +40,7 @@ export function useTable(ask: TableAsk): StepsTable {
         keys: [...(scene.scene === null ? missingAccounts(world) : []), ...(ask.keys ?? [])],
         isNewestOnly: showsNewestOnly(scene),
         ...(hidesVerdict(scene) && { verdict: null }),
-        voiceAt: (at, command) => voiceAt(scene, at, command),
+        perspectiveAt: (at, command) => perspectiveAt(scene, at, command),
       }),
     [ask, scene],
   );

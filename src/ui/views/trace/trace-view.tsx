@@ -5,9 +5,9 @@ import { useEffect, useRef } from 'react';
 import { t } from '../../../language/translate.ts';
 import { spanTime } from '../../../projections/topics/trace/trace-text.ts';
 import type { Trace, TraceSpan } from '../../../projections/topics/trace/trace.ts';
-import type { TraceSubject } from '../../../projections/explanations/why/traced.ts';
-import { reasonSentence } from '../../../projections/explanations/why/answer/brief.ts';
-import { deedWords } from '../../../projections/explanations/why/answer/deed-words.ts';
+import type { TraceSubject } from '../../../projections/explanations/why/explained-trace.ts';
+import { reasonSentence } from '../../../projections/explanations/why/answer/summary.ts';
+import { commandClause } from '../../../projections/explanations/why/answer/command-clauses.ts';
 import { closeTrace } from '../../actions/open-trace.ts';
 import { PictureHead } from '../../drawing/picture-head.tsx';
 import type { ViewProps } from '../../drawing/view-props.ts';
@@ -16,16 +16,16 @@ import { useRoute } from '../../navigation/navigate.ts';
 import { isOnBench, tracedIn } from '../../navigation/route.ts';
 import { useLive } from '../../state/cluster/live.ts';
 import { isQuestionOpen, useScene } from '../../state/lesson/scene-store.ts';
-import { voiceAt } from '../../state/lesson/scene-voice.ts';
+import { perspectiveAt } from '../../state/lesson/scene-perspective.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 import { WaterfallPlayhead } from '../controls/waterfall-playhead.tsx';
 import { selectStep, useStep, useTrace } from './use-trace.ts';
 
 const ROW = 34;
 /** Even on a phone, a single call starts expanded. */
-const FEWEST_ROWS = 8;
+const ROWS_MIN = 8;
 /** On a projector, the font is this much smaller than a figure's, so that names and bars fit side by side. */
-const ON_WALL = 0.75;
+const PROJECTOR_SCALE = 0.75;
 
 export function TraceView({ width, height, scale, isPresented }: ViewProps) {
   const { key, subject, found } = useTrace();
@@ -40,7 +40,11 @@ export function TraceView({ width, height, scale, isPresented }: ViewProps) {
       // On a projector the view is scaled as a whole. On the page it scales with `--px`.
       style={
         isPresented
-          ? { width: width / ON_WALL, height: height / ON_WALL, scale: `${scale * ON_WALL}` }
+          ? {
+              width: width / PROJECTOR_SCALE,
+              height: height / PROJECTOR_SCALE,
+              scale: `${scale * PROJECTOR_SCALE}`,
+            }
           : undefined
       }
     >
@@ -54,12 +58,12 @@ export function TraceView({ width, height, scale, isPresented }: ViewProps) {
             key={key}
             traceKey={key}
             trace={found.trace}
-            room={Math.max(FEWEST_ROWS, height / ROW)}
+            room={Math.max(ROWS_MIN, height / ROW)}
           />
           {!hasPanel && !isQuestionOpen(scene) && <TraceBar trace={found.trace} />}
           <PictureVerdict
             verdict={reasonSentence(found.brief.reason, (at, command) =>
-              voiceAt(scene, at, command),
+              perspectiveAt(scene, at, command),
             )}
           />
         </>
@@ -120,7 +124,11 @@ function Spans({ trace, traceKey: key, room }: SpansProps) {
     2 * lengthOf(span) > lengthOf(trace) &&
     spans.length + span.children.length <= room;
   const marks = trace.marks.map(({ given, at }): WaterfallMark => {
-    return { at, label: deedWords(given, voiceAt(scene, at, given.command)), tone: 'fault' };
+    return {
+      at,
+      label: commandClause(given, perspectiveAt(scene, at, given.command)),
+      tone: 'fault',
+    };
   });
   return (
     <div className="trace-spans" ref={box}>

@@ -6,12 +6,12 @@ import { languageNow } from '../../../language/translate.ts';
 import type { TraceSpan } from '../../../projections/topics/trace/trace.ts';
 import { newestSubject } from '../../../projections/topics/trace/newest-subject.ts';
 import {
-  traced,
-  type Traced,
+  explainTrace,
+  type ExplainedTrace,
   type TraceSubject,
-} from '../../../projections/explanations/why/traced.ts';
+} from '../../../projections/explanations/why/explained-trace.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { askedAt } from '../../actions/why-answer.ts';
+import { queryAt } from '../../actions/why-answer.ts';
 import { useRoute } from '../../navigation/navigate.ts';
 import { tracedIn } from '../../navigation/route.ts';
 import { useLive, useLiveModel, useSessionState, type Live } from '../../state/cluster/live.ts';
@@ -19,63 +19,65 @@ import { stepShown, useScene, type SceneState } from '../../state/lesson/scene-s
 import { postpone } from '../../clock/timers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 
-export interface Measured {
+export interface TraceResult {
   /** Unique for each subject and history. */
   readonly key: string;
   /** Null if nothing was requested and no client has sent a request. */
   readonly subject: TraceSubject | null;
-  readonly found: Traced | null;
+  readonly found: ExplainedTrace | null;
 }
 
 /** Background work begins within this time after the response. */
 const AFTERMATH: Micros = 1_000_000;
 /** While time runs, computing the trace takes at most one part in this many of the page's time. */
-const REST = 10;
+const COOLDOWN_FACTOR = 10;
 
 const hasOpenEnd = (spans: readonly TraceSpan[]): boolean =>
   spans.some(({ isOpen, children }) => isOpen || hasOpenEnd(children));
 
 /** A cache shared by the view and the panel. */
 let last: {
-  readonly measured: Measured;
+  readonly measured: TraceResult;
   readonly language: unknown;
   readonly version: number;
   readonly isFinal: boolean;
 } | null = null;
 
 /** `isStale` means that the trace has changed during the current cooldown. */
-let rest: { isStale: boolean } | null = null;
+let cooldown: { isStale: boolean } | null = null;
 const useRemeasured = create<number>()(() => 0);
 
-function restFor(ms: number): void {
-  rest = { isStale: false };
+function startCooldown(ms: number): void {
+  cooldown = { isStale: false };
   postpone(ms, () => {
-    const isStale = rest?.isStale;
-    rest = null;
+    const isStale = cooldown?.isStale;
+    cooldown = null;
     if (isStale) useRemeasured.setState((count) => count + 1);
   });
 }
 
-function measure(live: Live, subject: TraceSubject | null, isPlaying: boolean): Measured {
+function measure(live: Live, subject: TraceSubject | null, isPlaying: boolean): TraceResult {
   const { history, liveVersion: version } = live.source;
   const key = JSON.stringify([history, subject]);
   const language = languageNow();
   const began = wallClock.now();
   if (last?.measured.key === key && last.language === language) {
     if (last.isFinal || last.version === version) return last.measured;
-    if (isPlaying && rest !== null) {
-      rest.isStale = true;
+    if (isPlaying && cooldown !== null) {
+      cooldown.isStale = true;
       return last.measured;
     }
   }
-  const found = subject && traced(askedAt(live, live.source.live, live.source.liveAt()), subject);
+  const found =
+    subject && explainTrace(queryAt(live, live.source.live, live.source.liveAt()), subject);
   const trace = found?.trace ?? null;
   const isFinal =
     trace !== null &&
     trace.end !== 'open' &&
     !hasOpenEnd(trace.spans) &&
     live.source.liveAt() > trace.to + AFTERMATH;
-  if (isPlaying && rest === null) restFor((REST - 1) * (wallClock.now() - began));
+  if (isPlaying && cooldown === null)
+    startCooldown((COOLDOWN_FACTOR - 1) * (wallClock.now() - began));
   last = { measured: { key, subject, found }, language, version, isFinal };
   return last.measured;
 }
@@ -85,15 +87,15 @@ const highlightOf = (scene: SceneState): readonly string[] =>
   (scene.phase === 'running' ? stepShown(scene) : scene.steps.at(-1))?.highlight ?? NONE;
 
 /** Reads the present even while the playhead is in the past, because selecting a step moves the playhead there. */
-export function useTrace(): Measured {
+export function useTrace(): TraceResult {
   const live = useLive();
-  const wanted = useRoute(tracedIn);
+  const requested = useRoute(tracedIn);
   const highlight = useScene(highlightOf);
   const { playing } = useSessionState();
   const remeasured = useRemeasured();
   return useLiveModel(
-    (world) => measure(live, wanted ?? newestSubject(world, highlight), playing),
-    [live, wanted, highlight, playing, remeasured],
+    (world) => measure(live, requested ?? newestSubject(world, highlight), playing),
+    [live, requested, highlight, playing, remeasured],
   );
 }
 

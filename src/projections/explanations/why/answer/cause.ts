@@ -3,16 +3,16 @@
 // expired. Each branch ends at a person's action or at a random event.
 
 import type { JournalRecord } from '../../../../sim/record.ts';
-import type { Act } from '../../../state/acts.ts';
+import type { RecordedAct } from '../../../state/acts.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
 import { verdictWords } from '../../../topics/rules/rule-words.ts';
-import type { Asked } from '../../../topics/journal/search.ts';
+import type { Query } from '../../../topics/journal/search.ts';
 import { paragraph, t } from '../../../../language/translate.ts';
 import { capital } from '../../../state/format.ts';
-import type { Claim } from './claims.ts';
-import { actWords } from './deed-words.ts';
+import type { WhyClaim } from './claims.ts';
+import { actWords } from './command-clauses.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
-import type { ElectionLink } from './brief.ts';
+import type { ElectionLink } from './summary.ts';
 import type { Decision } from '../../../topics/rules/decision.ts';
 import { decisionOf, impliedDecision } from '../../../topics/rules/decisions.ts';
 import type { World } from '../../../state/world.ts';
@@ -87,8 +87,8 @@ export interface Cause<Source extends JournalRecord | null = JournalRecord> {
    * known verdict, because the heading is then built from the decision's record.
    */
   readonly heading?: string;
-  readonly act?: Act;
-  readonly claims?: readonly Claim[];
+  readonly act?: RecordedAct;
+  readonly claims?: readonly WhyClaim[];
   /** The sentence as a clause. The summary uses it to say what the root cause led to. */
   readonly effect?: string;
   readonly election?: ElectionLink;
@@ -103,7 +103,7 @@ export interface Cause<Source extends JournalRecord | null = JournalRecord> {
   readonly because: () => readonly Cause[];
 }
 
-export type Root = Cause<JournalRecord | null>;
+export type AnswerRoot = Cause<JournalRecord | null>;
 
 const NONE = (): Cause[] => [];
 
@@ -118,20 +118,24 @@ export function cause<Source extends JournalRecord | null>(
 }
 
 /** Creates a cause from a clause, which serves as both its sentence and its `effect`. */
-export const outcome = (
+export const effectCause = (
   topic: Parameters<typeof cause>[0],
   record: JournalRecord,
   effect: string,
   because: Cause['because'],
 ): Cause => ({ ...cause(topic, record, asSentence(capital(effect)), because), effect });
 
-export const claiming = <Told extends { readonly claims?: readonly Claim[] }>(
-  told: Told,
-  ...claims: readonly Claim[]
-): Told => ({ ...told, claims: [...(told.claims ?? []), ...claims] });
+export const withClaims = <Item extends { readonly claims?: readonly WhyClaim[] }>(
+  item: Item,
+  ...claims: readonly WhyClaim[]
+): Item => ({ ...item, claims: [...(item.claims ?? []), ...claims] });
 
 /** Creates a cause that describes a user's command or an operator that PD planned. */
-export function acted(record: JournalRecord, act: Act, because: Cause['because'] = NONE): Cause {
+export function actionCause(
+  record: JournalRecord,
+  act: RecordedAct,
+  because: Cause['because'] = NONE,
+): Cause {
   const kind = act.type === 'command' ? 'action' : 'operator';
   return { ...cause(kind, record, asSentence(actWords(act)), because), act };
 }
@@ -140,11 +144,11 @@ export const answer = (
   record: JournalRecord | null,
   sentence: string,
   because: Cause['because'] = NONE,
-): Root => cause('answer', record, sentence, because);
+): AnswerRoot => cause('answer', record, sentence, because);
 
 /** An answer that states what is known, and says that the records give no reason for it. */
-export function unexplained(asked: Asked, known: string | null): Root {
-  const isKept = isWhole(asked);
+export function unexplained(query: Query, known: string | null): AnswerRoot {
+  const isKept = hasFullHistory(query);
   const limit = isKept
     ? t('The records give no reason, so Loom cannot tell more.')
     : t('The older records are no longer kept, so Loom cannot tell more.');
@@ -152,7 +156,7 @@ export function unexplained(asked: Asked, known: string | null): Root {
 }
 
 /** Whether the records reach back to the start of the cluster. */
-export const isWhole = ({ records }: Asked): boolean => records.wholeFrom === 0;
+export const hasFullHistory = ({ records }: Query): boolean => records.wholeFrom === 0;
 
 /** Rules whose verdicts are described by just a count of stores, which stays true when the rule is switched off. */
 const COUNTING_RULES: readonly string[] = ['raft/commit-quorum', 'raft/read-index-quorum'];
@@ -161,14 +165,14 @@ const COUNTING_RULES: readonly string[] = ['raft/commit-quorum', 'raft/read-inde
  * Builds an answer of the form "statement: finding.", where the finding describes the rule's verdict in words. Pass
  * `statement` without a final period.
  */
-export function decided(
-  asked: Asked,
+export function verdictAnswer(
+  query: Query,
   record: JournalRecord,
   statement: string,
   verdict: Verdict | null,
-): Root {
+): AnswerRoot {
   if (verdict === null) return answer(record, asSentence(statement));
-  const decision = decisionOf(asked, record, verdict);
+  const decision = decisionOf(query, record, verdict);
   // The rule was switched off. Its finding is left out, because it would suggest that the rule had been satisfied.
   if (decision.override?.type === 'switch' && !COUNTING_RULES.includes(verdict.rule))
     return { ...answer(record, asSentence(statement)), decision };
@@ -176,7 +180,7 @@ export function decided(
     record,
     t('{statement}: {finding}.', {
       statement,
-      finding: findingWords(asked.world, record, verdict),
+      finding: findingWords(query.world, record, verdict),
     }),
   );
   return { ...root, decision };
@@ -203,19 +207,19 @@ export const isMarked = ({ facts }: Verdict): boolean => 'broken' in facts || 'w
  * Picks the verdict that best explains the outcome `holds`. Among the verdicts that agree with the outcome, one from a
  * changed rule is preferred. If none agrees, the last verdict is used.
  */
-export function decisive(verdicts: readonly Verdict[], holds: boolean): Verdict | null {
+export function decisiveVerdict(verdicts: readonly Verdict[], holds: boolean): Verdict | null {
   const agreeing = verdicts.filter((verdict) => verdict.holds === holds);
   return agreeing.find(isMarked) ?? agreeing[0] ?? verdicts.at(-1) ?? null;
 }
 
 /** Returns a copy of the cause with the rule decision that can be inferred from its journal record, if any. */
-export const withDecision = <Told extends Root>(asked: Asked, told: Told): Told => ({
-  ...told,
-  decision: told.record && impliedDecision(asked, told.record),
+export const withDecision = <Item extends AnswerRoot>(query: Query, item: Item): Item => ({
+  ...item,
+  decision: item.record && impliedDecision(query, item.record),
 });
 
 /** Returns a copy of the answer with more causes appended. */
-export const explained = (root: Root, more: Cause['because']): Root => ({
+export const withCauses = (root: AnswerRoot, more: Cause['because']): AnswerRoot => ({
   ...root,
   because: () => [...root.because(), ...more()],
 });

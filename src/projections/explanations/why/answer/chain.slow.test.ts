@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { setLanguage } from '../../../../language/translate.ts';
-import { STEPS_MAX } from './chain.ts';
+import { CHAIN_STEPS_MAX } from './chain.ts';
 import { why } from '../why.ts';
 import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 import { detailsOf as ask } from '../../../../testing/harness/drivers/why-of.ts';
-import type { Lab } from '../../../../lab/lab.ts';
+import type { ClusterLab } from '../../../../lab/lab.ts';
 
 const DONE = 'wait until {ops().every(o => o.ended)}';
 
-async function started(stores = 3): Promise<Lab> {
+async function started(stores = 3): Promise<ClusterLab> {
   const lab = await labOf(7, { stores });
   await runAll(lab, ['wait 300ms', 'set-timer s1 1s s2 2s s3 2s', 'wait 3s', 'put ann 1', DONE]);
   return lab;
@@ -153,7 +153,7 @@ test('every event of a busy run has a bounded answer that cites no later action'
     const { reasons, chain } = why(asked, { type: 'event', n });
     const { event, at } = lab.journal.numbered(n)!;
     expect(reasons.length + chain.length).toBeGreaterThan(0);
-    expect(chain.length).toBeLessThanOrEqual(STEPS_MAX);
+    expect(chain.length).toBeLessThanOrEqual(CHAIN_STEPS_MAX);
     expect(chain.map(({ sentence }) => sentence).join()).not.toMatch(/undefined|null|NaN/);
     // An event of an operation is explained by the whole operation, which may go on after it.
     const isOfOperation =

@@ -2,18 +2,18 @@
 
 import type { RecordId } from '../../../../sim/record-id.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
-import type { Act } from '../../../state/acts.ts';
+import type { RecordedAct } from '../../../state/acts.ts';
 import { CHANCE_KINDS, ofKind, type Cause } from './cause.ts';
-import type { Claim } from './claims.ts';
+import type { WhyClaim } from './claims.ts';
 import type { Decision } from '../../../topics/rules/decision.ts';
-import type { Asked } from '../../../topics/journal/search.ts';
+import type { Query } from '../../../topics/journal/search.ts';
 import { headingOf } from './statements.ts';
 
 /**
  * One line in the indented list of causes under an answer. It explains the nearest line above it that has a smaller
  * `depth`.
  */
-export interface Step {
+export interface ChainStep {
   readonly depth: number;
   readonly sentence: string;
   /** Marks a root cause as either a person's action or a random event. It is null for any other step. */
@@ -22,7 +22,7 @@ export interface Step {
    * The action, if the step describes one. `stepInPerspective` uses it to rebuild the sentence with another name for the
    * actor.
    */
-  readonly act?: Act;
+  readonly act?: RecordedAct;
   /** The rule check that led to this step, if there was one. */
   readonly decision: Decision | null;
   /** The heading to show above the code of the rule in `decision`. It is empty if there is no decision. */
@@ -37,13 +37,13 @@ export interface Step {
  * The maximum number of steps shown under an answer. If there are more, the path to the blamed command is kept first,
  * and then the least deeply nested steps.
  */
-export const STEPS_MAX = 40;
+export const CHAIN_STEPS_MAX = 40;
 
 /** The maximum number of causes that `treeOf` visits. It is larger than the number of steps that can be shown. */
 const CAUSES_MAX = 120;
 
 /** A cause and its position in the tree. `path` lists its ancestors, starting at the top level. */
-export interface Placed {
+export interface PlacedCause {
   readonly cause: Cause;
   readonly path: readonly Cause[];
 }
@@ -53,20 +53,20 @@ export interface Placed {
  * against the journal). A command that appears at the top level is not repeated further down.
  */
 export function chainOf(
-  asked: Asked,
+  query: Query,
   causes: readonly Cause[],
   blamed: number | null,
-): { steps: Step[]; claims: Claim[] } {
+): { steps: ChainStep[]; claims: WhyClaim[] } {
   const top = new Set(ofKind(causes, 'action').map(({ record }) => record));
   const all = treeOf(causes).filter(
     ({ cause, path }) => path.length === 0 || cause.kind !== 'action' || !top.has(cause.record),
   );
   const byDepth = all.toSorted((a, b) => a.path.length - b.path.length);
   const root = byDepth.find(({ cause }) => cause.kind === 'action' && cause.record.n === blamed);
-  const way = all.filter((each) => each === root || root?.path.includes(each.cause));
-  const kept = [...new Set([...way, ...byDepth])].slice(0, STEPS_MAX);
-  const told = all.filter((each) => kept.includes(each));
-  const steps = told.map(({ cause, path }): Step => {
+  const blamePath = all.filter((each) => each === root || root?.path.includes(each.cause));
+  const kept = [...new Set([...blamePath, ...byDepth])].slice(0, CHAIN_STEPS_MAX);
+  const visible = all.filter((each) => kept.includes(each));
+  const steps = visible.map(({ cause, path }): ChainStep => {
     const { kind, sentence, record, act, decision } = cause;
     return {
       depth: path.length,
@@ -74,23 +74,23 @@ export function chainOf(
       origin:
         kind === 'action' ? kind : CHANCE_KINDS.some((each) => each === kind) ? 'chance' : null,
       decision: decision ?? null,
-      heading: headingOf(asked, cause),
+      heading: headingOf(query, cause),
       record: record.id,
       n: record.n,
       at: record.at,
       ...(act && { act }),
     };
   });
-  return { steps, claims: told.flatMap(({ cause }) => cause.claims ?? []) };
+  return { steps, claims: visible.flatMap(({ cause }) => cause.claims ?? []) };
 }
 
 /**
  * Flattens the tree into reading order. A cause that several branches share appears only once, where it is nearest to
  * the question. Actions are the exception, and appear under each cause that they explain.
  */
-export function treeOf(causes: readonly Cause[]): Placed[] {
+export function treeOf(causes: readonly Cause[]): PlacedCause[] {
   const seen = new Set<string>();
-  const queue: (Placed & { readonly parent: number })[] = [];
+  const queue: (PlacedCause & { readonly parent: number })[] = [];
   const grow = (more: readonly Cause[], path: readonly Cause[], parent: number): void => {
     for (const cause of more) {
       const { kind, record, details } = cause;
@@ -102,7 +102,7 @@ export function treeOf(causes: readonly Cause[]): Placed[] {
   grow(causes, [], -1);
   // The loop also visits what `grow` adds to the queue.
   for (const [i, { cause, path }] of queue.entries()) grow(cause.because(), [...path, cause], i);
-  const below = (parent: number): Placed[] =>
+  const below = (parent: number): PlacedCause[] =>
     queue.flatMap((each, i) => (each.parent === parent ? [each, ...below(i)] : []));
   return below(-1);
 }

@@ -3,11 +3,11 @@
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros, NodeId, PeerId, RegionId } from '../../../../tikv/ids.ts';
-import type { Wait } from '../../../topics/trace/trace.ts';
+import type { WaitReason } from '../../../topics/trace/trace.ts';
 import type { Stall } from '../../../../tikv/resolved-ts/event.ts';
 import type { PastState } from '../../../topics/raft/past-state.ts';
-import type { ReadWay } from '../../../topics/cluster/replica-state.ts';
-import type { Member, Span } from '../../../topics/journal/search.ts';
+import type { ReadMethod } from '../../../topics/cluster/replica-state.ts';
+import type { ReplicaRef, Interval } from '../../../topics/journal/search.ts';
 import type { Peer } from '../../../../tikv/raftstore/region.ts';
 
 /** The reason that a safe-ts is held back: at the leader, on the network, or at the replica. */
@@ -16,29 +16,29 @@ type AtReplica = 'unapplied' | 'snapshot' | 'fresh' | 'starting' | 'removed';
 type AtLeader = 'off' | 'no-leader' | 'pd' | 'majority' | 'lock';
 
 /** The largest group among some requests. `id` is a Region's id, or the journal position of a load's command. */
-export interface Share {
+export interface RequestShare {
   readonly id: number;
   readonly count: number;
 }
 
-export type Claim =
+export type WhyClaim =
   /** Just before record `n`, this many requests were in its store's queue. */
   | {
       readonly type: 'queued';
       readonly n: number;
       readonly count: number;
-      readonly region: Share | null;
-      readonly load: Share | null;
+      readonly region: RequestShare | null;
+      readonly load: RequestShare | null;
     }
   /** The store's processor spent this much of the stretch copying entries. */
-  | ({ readonly type: 'copied'; readonly store: NodeId; readonly time: Micros } & Span)
+  | ({ readonly type: 'copied'; readonly store: NodeId; readonly time: Micros } & Interval)
   /** This many writes of the same key reached the store before the call in record `sent`, and had no answer at `at`. */
   | {
       readonly type: 'latched';
       readonly sent: number;
       readonly at: Micros;
       readonly count: number;
-      readonly load: Share | null;
+      readonly load: RequestShare | null;
     }
   /** The store's processor spent these shares of the stretch, and no Region cost it more than this one. */
   | ({
@@ -47,10 +47,10 @@ export type Claim =
       readonly serving: number;
       readonly copying: number;
       readonly region: RegionId | null;
-    } & Span)
+    } & Interval)
   | ({ readonly type: 'was' } & PastState)
   /** The store led the Region at some point of this instant. */
-  | ({ readonly type: 'led'; readonly at: Micros } & Member)
+  | ({ readonly type: 'led'; readonly at: Micros } & ReplicaRef)
   /** The membership change in record `n` left the store with this role, or with no replica. */
   | {
       readonly type: 'listed';
@@ -63,7 +63,7 @@ export type Claim =
       readonly type: 'served';
       readonly op: number;
       readonly store: NodeId;
-      readonly way: ReadWay | null;
+      readonly way: ReadMethod | null;
     }
   /** A call of this client to the store had gone unanswered, and so had every health check since. */
   | {
@@ -78,7 +78,7 @@ export type Claim =
       readonly term: number;
       readonly voters: readonly NodeId[];
       readonly unwon: readonly number[];
-    } & Member)
+    } & ReplicaRef)
   /** These stores asked for votes in this term, and nobody won it. */
   | {
       readonly type: 'unwon';
@@ -152,7 +152,7 @@ export type Claim =
   | {
       readonly type: 'waited';
       readonly op: number;
-      readonly wait: Wait;
+      readonly wait: WaitReason;
       readonly from: Micros;
       readonly to: Micros;
       readonly region: RegionId | null;
@@ -234,9 +234,9 @@ export type Claim =
   /** The answer admits that the records give no reason, or are no longer kept. */
   | { readonly type: 'cannot-tell'; readonly isKept: boolean };
 
-export const was = (state: PastState): Claim => ({ type: 'was', ...state });
+export const wasClaim = (state: PastState): WhyClaim => ({ type: 'was', ...state });
 
-export const led = ({ store, region }: Member, at: Micros): Claim => ({
+export const ledClaim = ({ store, region }: ReplicaRef, at: Micros): WhyClaim => ({
   type: 'led',
   store,
   region,

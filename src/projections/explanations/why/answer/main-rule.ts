@@ -1,10 +1,10 @@
 // Chooses the rule that Why shows right below its summary. The other rules appear in the details.
 
-import type { Root } from './cause.ts';
+import type { AnswerRoot } from './cause.ts';
 import { treeOf } from './chain.ts';
 
 /** Returns the first cause that carries a rule's decision. If none does, searches their descendants breadth-first. */
-export function nearestRuling(causes: readonly Root[]): Root | null {
+export function nearestDecision(causes: readonly AnswerRoot[]): AnswerRoot | null {
   const own = causes.find(({ decision }) => decision);
   if (own !== undefined) return own;
   const below = treeOf(causes.toReversed().flatMap((each) => each.because()));

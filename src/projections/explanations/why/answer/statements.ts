@@ -7,25 +7,25 @@ import { storeNode } from '../../../../tikv/ids.ts';
 import { nameIn, nodeName, shown } from '../../../state/format.ts';
 import type { World } from '../../../state/world.ts';
 import { pastPeerName } from '../../../topics/raft/past-state.ts';
-import type { Asked, RecordOf } from '../../../topics/journal/search.ts';
+import type { Query, RecordOf } from '../../../topics/journal/search.ts';
 import { keysWord, tsWord, txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
-import type { Root } from './cause.ts';
+import type { AnswerRoot } from './cause.ts';
 
 /** Returns the heading to show above the code of the rule behind a cause, or '' if no rule was involved. */
-export function headingOf(asked: Asked, { decision, heading, sentence }: Root): string {
+export function headingOf(query: Query, { decision, heading, sentence }: AnswerRoot): string {
   if (!decision) return '';
   // If the verdict is unknown, the decision's record only marks a moment, and may be about something else.
-  const record = decision.holds === null ? null : asked.records.numbered(decision.record ?? -1);
-  return record === null ? (heading ?? sentence) : asSentence(statementOf(asked, record));
+  const record = decision.holds === null ? null : query.records.numbered(decision.record ?? -1);
+  return record === null ? (heading ?? sentence) : asSentence(statementOf(query, record));
 }
 
 /** Describes what a node did in a record that involves a rule, such as "S1 committed entry 7", without a period. */
-export function statementOf(asked: Asked, { id, event }: JournalRecord): string {
-  const { world } = asked;
+export function statementOf(query: Query, { id, event }: JournalRecord): string {
+  const { world } = query;
   const store = nameIn(world, id.node);
   const state = STATEMENTS[event.type] as Statement<LoomEvent['type']> | undefined;
-  if (state !== undefined) return state(event, store, asked);
+  if (state !== undefined) return state(event, store, query);
   if ('errors' in event) return rejection(event, store, world);
   return 'startTs' in event && event.startTs !== null
     ? t('{store} handled a request about transaction {txn}', {
@@ -38,7 +38,7 @@ export function statementOf(asked: Asked, { id, event }: JournalRecord): string 
 type Statement<Type extends LoomEvent['type']> = (
   event: RecordOf<Type>['event'],
   store: string,
-  asked: Asked,
+  query: Query,
 ) => string;
 
 function rejection(
@@ -60,13 +60,13 @@ function rejection(
   );
 }
 
-const vote: Statement<'raft/voted' | 'raft/vote-ignored'> = (event, store, asked) => {
-  const candidate = pastPeerName(asked, event.region, event.candidate);
+const vote: Statement<'raft/voted' | 'raft/vote-ignored'> = (event, store, query) => {
+  const candidate = pastPeerName(query, event.region, event.candidate);
   const result = event.type === 'raft/voted' && event.granted ? 'granted' : 'refused';
-  const deed = event.type !== 'raft/voted' ? 'ignored' : event.pre ? `pre${result}` : result;
+  const response = event.type !== 'raft/voted' ? 'ignored' : event.pre ? `pre${result}` : result;
   return t(
-    '{deed, select, ignored {{store} ignored {candidate}’s vote request for term {term}} granted {{store} voted for {candidate} in term {term}} refused {{store} refused to vote for {candidate} in term {term}} pregranted {{store} granted a pre-vote to {candidate} in term {term}} other {{store} refused {candidate} a pre-vote in term {term}}}',
-    { store, deed, candidate, term: event.term },
+    '{action, select, ignored {{store} ignored {candidate}’s vote request for term {term}} granted {{store} voted for {candidate} in term {term}} refused {{store} refused to vote for {candidate} in term {term}} pregranted {{store} granted a pre-vote to {candidate} in term {term}} other {{store} refused {candidate} a pre-vote in term {term}}}',
+    { store, action: response, candidate, term: event.term },
   );
 };
 
@@ -78,11 +78,11 @@ const uncommitted = ({ index }: { readonly index: number }, store: string): stri
 const snapshot: Statement<'raft/snapshot-sent' | 'raft/snapshot-postponed'> = (
   { region, to },
   store,
-  asked,
+  query,
 ) =>
   t('{follower} needed a snapshot from {store}', {
     store,
-    follower: pastPeerName(asked, region, to),
+    follower: pastPeerName(query, region, to),
   });
 
 const accepted =
@@ -101,30 +101,30 @@ const STATEMENTS: { readonly [Type in LoomEvent['type']]?: Statement<Type> } = {
   'raft/campaign-refused': (_, store) => t('{store} cannot start an election', { store }),
   'raft/voted': vote,
   'raft/vote-ignored': vote,
-  'raft/vote-received': ({ region, from }, store, asked) =>
+  'raft/vote-received': ({ region, from }, store, query) =>
     t('{store} got {voter}’s answer to its vote request', {
       store,
-      voter: pastPeerName(asked, region, from),
+      voter: pastPeerName(query, region, from),
     }),
   'raft/became-leader': ({ term }, store) =>
     t('{store} became the leader of term {term}', { store, term }),
   'raft/became-follower': ({ term }, store) =>
     t('{store} became a follower in term {term}', { store, term }),
-  'raft/transfer-started': ({ region, to }, store, asked) =>
+  'raft/transfer-started': ({ region, to }, store, query) =>
     t('{store} began to transfer its leadership to {follower}', {
       store,
-      follower: pastPeerName(asked, region, to),
+      follower: pastPeerName(query, region, to),
     }),
 
-  'raft/stale-ignored': ({ region, from }, store, asked) =>
+  'raft/stale-ignored': ({ region, from }, store, query) =>
     t('{store} ignored an append from {leader}', {
       store,
-      leader: pastPeerName(asked, region, from),
+      leader: pastPeerName(query, region, from),
     }),
-  'raft/append-rejected': ({ region, leader }, store, asked) =>
+  'raft/append-rejected': ({ region, leader }, store, query) =>
     t('{store} rejected an append from {leader}', {
       store,
-      leader: pastPeerName(asked, region, leader),
+      leader: pastPeerName(query, region, leader),
     }),
   'raft/committed': ({ index }, store) => t('{store} committed entry {index}', { store, index }),
   'raft/commit-held': uncommitted,

@@ -5,16 +5,16 @@ import { t } from '../../../../language/translate.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import { planWords } from '../../../topics/pd/operator-words.ts';
 import { nameIn, nodeName, shown } from '../../../state/format.ts';
-import { withoutStop } from '../../../topics/wording/line.ts';
-import { stepOf } from './brief-steps.ts';
-import { reasonOf, type BriefStep, type Reason } from '../answer/brief.ts';
-import { CHANCE_KINDS, type Cause, type CauseKind, claiming } from '../answer/cause.ts';
+import { withoutPeriod } from '../../../topics/wording/line.ts';
+import { stepOf } from './summary-steps.ts';
+import { reasonOf, type SummaryStep, type SummaryReason } from '../answer/summary.ts';
+import { CHANCE_KINDS, type Cause, type CauseKind, withClaims } from '../answer/cause.ts';
 import { switchedOff } from './rule-causes.ts';
-import type { Asked } from '../../../topics/journal/search.ts';
+import type { Query } from '../../../topics/journal/search.ts';
 import { longTimeout, settingClause, settingRoot, timeoutClause } from './settings.ts';
 import {
-  besides,
-  commandOf,
+  otherSuspects,
+  commandOfCause,
   commandRoot,
   disturbances,
   isWork,
@@ -22,16 +22,16 @@ import {
   type Suspect,
 } from './suspects.ts';
 import { treeOf } from '../answer/chain.ts';
-import { led } from '../answer/claims.ts';
+import { ledClaim } from '../answer/claims.ts';
 import { settingAt } from '../../../topics/cluster/past-settings.ts';
 import { faultOf } from '../../../../sim/commands/all.ts';
 import { soleTargetOf } from '../../../../sim/commands/fault.ts';
 
 export interface Blame {
-  readonly reason: Reason;
+  readonly reason: SummaryReason;
   readonly suspect: Suspect;
   /** The step that shows the root cause in the summary. */
-  readonly step: BriefStep | null;
+  readonly step: SummaryStep | null;
   /** The other root causes that share the blame. */
   readonly others: readonly Cause[];
   /** Whether the root cause is a complete explanation by itself. See `completeReason`. */
@@ -40,7 +40,7 @@ export interface Blame {
 
 /** Picks the root cause from a tree of causes. Returns null if the tree has nothing to blame. */
 export function blameAmong(
-  asked: Asked,
+  query: Query,
   causes: readonly Cause[],
   region: RegionId | null,
 ): Blame | null {
@@ -53,41 +53,43 @@ export function blameAmong(
     first('grown') ??
     first('operator') ??
     all.find(({ cause }) => cause.record.event.type === 'node/panicked') ??
-    all.find(({ cause }) => isWork(commandOf(cause))) ??
+    all.find(({ cause }) => isWork(commandOfCause(cause))) ??
     first('split-vote') ??
     first(...CHANCE_KINDS);
-  return suspect === undefined ? null : blameOn(asked, suspect, besides(suspect, faults), region);
+  return suspect === undefined
+    ? null
+    : blameOn(query, suspect, otherSuspects(suspect, faults), region);
 }
 
 export function blameOn(
-  asked: Asked,
+  query: Query,
   suspect: Suspect,
   others: readonly Suspect[],
   region: RegionId | null,
 ): Blame {
   const { cause, path } = suspect;
   const base = { suspect, step: stepOf(cause), others: [], isWhole: false };
-  const effect = effectAlong(asked, path);
+  const effect = effectAlong(query, path);
   if (cause.kind === 'action') {
     const causes = others.map((each) => each.cause);
-    const own = commandRoot(asked, cause, region);
+    const own = commandRoot(query, cause, region);
     const killed = killedWith(cause, causes);
     const root = own.kind === 'command' && killed.length > 1 ? { ...own, killed } : own;
     const more = others.length + 1 - Math.max(1, killed.length);
-    const because = aggravation(asked, suspect);
-    const [store = ''] = nodesNamed(commandOf(cause));
+    const because = preVoteClause(query, suspect);
+    const [store = ''] = nodesNamed(commandOfCause(cause));
     const isLeader = own.kind === 'command' && own.given.standing?.type === 'leader';
     const step =
       isLeader && region !== null
-        ? claiming(base.step, led({ store, region }, cause.record.at))
+        ? withClaims(base.step, ledClaim({ store, region }, cause.record.at))
         : base.step;
     return { ...base, step, reason: { root, effect, because, more }, others: causes };
   }
-  const whole = wholeReason(asked, cause);
-  if (whole !== null) return { ...base, reason: whole, isWhole: true };
-  const equal = cause.kind === 'split-vote' && switchedOff(asked, cause.record.at, 'mut:D3');
+  const complete = completeReason(query, cause);
+  if (complete !== null) return { ...base, reason: complete, isWhole: true };
+  const equal = cause.kind === 'split-vote' && switchedOff(query, cause.record.at, 'mut:D3');
   if (equal) return { ...base, reason: reasonOf(equal.root, effect), step: equal.steps[0] ?? null };
-  const clause = chanceWords(asked, cause);
+  const clause = chanceWords(query, cause);
   // The default text for the election's result mentions the split vote, and so does `clause`. Use a different text
   // here, so that the sentence does not say it twice.
   const won = cause.kind === 'split-vote' && path[0]?.kind === 'elected' ? path[0].record : null;
@@ -101,48 +103,48 @@ export function blameOn(
  */
 function killedWith(cause: Cause, others: readonly Cause[]): NodeId[] {
   const kills = [cause, ...others]
-    .filter((each) => commandOf(each)?.type === 'kill' && each.record.at === cause.record.at)
+    .filter((each) => commandOfCause(each)?.type === 'kill' && each.record.at === cause.record.at)
     .toSorted((a, b) => a.record.n - b.record.n);
-  return kills.includes(cause) ? kills.flatMap((kill) => nodesNamed(commandOf(kill))) : [];
+  return kills.includes(cause) ? kills.flatMap((kill) => nodesNamed(commandOfCause(kill))) : [];
 }
 
-function chanceWords({ world }: Asked, { kind, record, sentence }: Cause): string {
+function chanceWords({ world }: Query, { kind, record, sentence }: Cause): string {
   const node = nameIn(world, record.id.node);
   if (kind === 'timeout-drawn')
     return t('By chance, {node}’s election timer ran out first', { node });
-  return kind === 'split-vote' ? t('By chance, the vote was split') : withoutStop(sentence);
+  return kind === 'split-vote' ? t('By chance, the vote was split') : withoutPeriod(sentence);
 }
 
 /** Returns the reason for a cause that explains itself: a split by size or load, PD's own plan, or a crash. */
-function wholeReason(asked: Asked, cause: Cause): Reason | null {
+function completeReason(query: Query, cause: Cause): SummaryReason | null {
   const { act, record } = cause;
   const { event, at } = record;
   if (event.type === 'raftstore/split-asked' && event.why === 'load') {
     const effect = t('Region {region} split after ten seconds with that many reads or more', {
       region: event.region,
     });
-    return reasonOf(settingRoot(asked, 'split.qps-threshold', at), effect);
+    return reasonOf(settingRoot(query, 'split.qps-threshold', at), effect);
   }
   if (event.type === 'raftstore/split-asked') {
     const name =
       event.why === 'size' ? 'coprocessor.region-max-size' : 'coprocessor.region-max-keys';
     const effect = t('Region {region} split at that size', { region: event.region });
-    return reasonOf(settingRoot(asked, name, at), effect);
+    return reasonOf(settingRoot(query, name, at), effect);
   }
   if (event.type === 'node/panicked')
-    return reasonOf({ kind: 'none', clause: withoutStop(cause.sentence) });
+    return reasonOf({ kind: 'none', clause: withoutPeriod(cause.sentence) });
   return act?.type === 'operator' ? reasonOf({ kind: 'operator', plan: act.plan, at }) : null;
 }
 
 /** Names the pre-vote setting if an isolated store started an election while pre-vote was switched off. */
-function aggravation(asked: Asked, { cause, path }: Suspect): string | null {
+function preVoteClause(query: Query, { cause, path }: Suspect): string | null {
   const campaign = path.findLast(({ kind }) => kind === 'campaign');
   const { at } = cause.record;
-  const command = commandOf(cause);
+  const command = commandOfCause(cause);
   const fault = command && faultOf(command);
   const isCutOff = fault?.kind === 'cut' && soleTargetOf(fault) === campaign?.record.id.node;
-  return isCutOff && !settingAt(asked, 'raftstore.prevote', at)
-    ? settingClause(asked, 'raftstore.prevote', at)
+  return isCutOff && !settingAt(query, 'raftstore.prevote', at)
+    ? settingClause(query, 'raftstore.prevote', at)
     : null;
 }
 
@@ -150,7 +152,7 @@ function aggravation(asked: Asked, { cause, path }: Suspect): string | null {
  * Returns the blame's reason with `effect`, the clause that says what the root cause led to. If the reason is already a
  * complete explanation with such a clause, the two clauses are joined with "so".
  */
-export function withEffect({ reason, isWhole }: Blame, effect: string | null): Reason {
+export function withEffect({ reason, isWhole }: Blame, effect: string | null): SummaryReason {
   const own = isWhole ? reason.effect : null;
   if (own === null || effect === null) return { ...reason, effect: effect ?? own };
   return { ...reason, effect: t('{own}, so {effect}', { own, effect }) };
@@ -160,19 +162,19 @@ export function withEffect({ reason, isWhole }: Blame, effect: string | null): R
  * Mentions an unusually long election timeout in the reason why a Region had no leader. If the reason blames only
  * chance, or nothing, the timeout setting becomes its root cause.
  */
-export function withLongTimeout(asked: Asked, reason: Reason, at: number): Reason {
-  const name = longTimeout(asked, at);
+export function withLongTimeout(query: Query, reason: SummaryReason, at: number): SummaryReason {
+  const name = longTimeout(query, at);
   if (name === null) return reason;
   return reason.root.kind === 'chance' || reason.root.kind === 'none'
-    ? { ...reason, root: settingRoot(asked, name, at) }
-    : { ...reason, because: timeoutClause(asked) };
+    ? { ...reason, root: settingRoot(query, name, at) }
+    : { ...reason, because: timeoutClause(query) };
 }
 
 /**
  * Returns a clause that says what a root cause led to. `path` runs from the question down to the root cause, and the
  * first cause on it that has such a clause provides the result. Returns null if none has one.
  */
-export function effectAlong({ world }: Asked, path: readonly Cause[]): string | null {
+export function effectAlong({ world }: Query, path: readonly Cause[]): string | null {
   const has = (kind: CauseKind): boolean => path.some((each) => each.kind === kind);
   for (const [i, cause] of path.entries()) {
     const { kind, record } = cause;
@@ -200,7 +202,7 @@ const EFFECTS: Readonly<Partial<Record<CauseKind, Effect>>> = {
   'disk-wait': (cause, node) =>
     t('{store} had to wait for its disk', { store: storeIn(cause, node) }),
   campaign: ({ because }, store) =>
-    because().some((each) => commandOf(each)?.type === 'campaign')
+    because().some((each) => commandOfCause(each)?.type === 'campaign')
       ? null
       : t('{store} started an election', { store }),
   'stepped-down': (_, node) => t('{node} stepped down', { node }),

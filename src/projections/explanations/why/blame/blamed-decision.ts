@@ -5,36 +5,39 @@ import { TS_MAX } from '../../../../tikv/mvcc/timestamp.ts';
 import { ALL_RULES, ruleById } from '../../../../tikv/node/all-rules.ts';
 import type { Verdict } from '../../../../tikv/rules/rule.ts';
 import { switchesOf } from '../../../../tikv/rules/switches.ts';
-import type { Asked } from '../../../topics/journal/search.ts';
+import type { Query } from '../../../topics/journal/search.ts';
 import { valuesOf } from '../../../topics/rules/decision-values.ts';
-import { decisionOf, ruleAlone, verdictsIn } from '../../../topics/rules/decisions.ts';
+import { decisionOf, ruleStatus, verdictsIn } from '../../../topics/rules/decisions.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
-import type { Brief, BriefRoot } from '../answer/brief.ts';
-import { answer, type Root } from '../answer/cause.ts';
+import type { WhySummary, RootCause } from '../answer/summary.ts';
+import { answer, type AnswerRoot } from '../answer/cause.ts';
 import { ruleOffWords } from '../../../topics/commands/settings.ts';
 
 /**
  * Returns a decision that the blamed override changed, or the rule alone if the journal has no such decision. Returns
  * null if the summary blames no rule.
  */
-export function blamedRuling(asked: Asked, { reason: { root }, steps }: Brief): Root | null {
+export function blamedDecision(
+  query: Query,
+  { reason: { root }, steps }: WhySummary,
+): AnswerRoot | null {
   if (root.kind === 'written') return { ...answer(null, ''), decision: root.decision };
   const name = switchIn(root);
   if (name === null) return null;
   const ids = ALL_RULES.filter((rule) => switchesOf(rule).includes(name)).map(({ id }) => id);
   if (ids[0] === undefined) return null;
-  const until = steps.at(-1)?.at ?? asked.world.at;
+  const until = steps.at(-1)?.at ?? query.world.at;
   const clues = [
-    ...steps.flatMap(({ n }) => asked.records.numbered(n)?.event ?? []),
-    ...(asked.violations ?? [])
+    ...steps.flatMap(({ n }) => query.records.numbered(n)?.event ?? []),
+    ...(query.violations ?? [])
       .filter(({ record }) => steps.some(({ n }) => n === record))
       .map(({ facts }) => facts),
   ].flatMap(cluesIn);
   // The switch may have changed many decisions. Choose the newest of those that share the most with the summary's steps.
   let best: { record: JournalRecord; verdict: Verdict; shared: number } | null = null;
-  const first = Math.max('n' in root ? root.n : 0, asked.records.wholeFrom);
-  for (let n = first; n < asked.world.records; n++) {
-    const record = asked.records.numbered(n);
+  const first = Math.max('n' in root ? root.n : 0, query.records.wholeFrom);
+  for (let n = first; n < query.world.records; n++) {
+    const record = query.records.numbered(n);
     if (record === null || record.at > until) break;
     for (const verdict of verdictsIn(record)) {
       if (!ids.includes(verdict.rule) || !wasChanged(verdict)) continue;
@@ -46,12 +49,12 @@ export function blamedRuling(asked: Asked, { reason: { root }, steps }: Brief): 
   return {
     ...answer(null, asSentence(ruleOffWords())),
     decision: best
-      ? decisionOf(asked, best.record, best.verdict)
-      : { ...ruleAlone(asked, ids[0]), override: { type: 'switch', name } },
+      ? decisionOf(query, best.record, best.verdict)
+      : { ...ruleStatus(query, ids[0]), override: { type: 'switch', name } },
   };
 }
 
-function switchIn(root: BriefRoot): string | null {
+function switchIn(root: RootCause): string | null {
   if (root.kind === 'rule') return root.rule;
   const command = root.kind === 'command' ? root.given.command : null;
   return command?.type === 'mutate' && command.on ? command.rule : null;

@@ -3,37 +3,42 @@
 import { t } from '../../../../language/translate.ts';
 import type { Violation } from '../../../../sim/judges/judge.ts';
 import type { Micros, RegionId } from '../../../../tikv/ids.ts';
-import { instantAt, type Asked } from '../../../topics/journal/search.ts';
-import { withoutStop } from '../../../topics/wording/line.ts';
+import { instantAt, type Query } from '../../../topics/journal/search.ts';
+import { withoutPeriod } from '../../../topics/wording/line.ts';
 import { blameAmong, effectAlong, withEffect, type Blame } from './blame.ts';
-import { chosenSteps, stepAt, stepOf, tieSteps } from './brief-steps.ts';
-import { reasonOf, type Brief, type BriefStep, type Reason } from '../answer/brief.ts';
-import { ofKind, type Cause, type CauseKind, type Root } from '../answer/cause.ts';
-import type { Claim } from '../answer/claims.ts';
+import { chosenSteps, stepAt, stepOf, tieSteps } from './summary-steps.ts';
+import {
+  reasonOf,
+  type WhySummary,
+  type SummaryStep,
+  type SummaryReason,
+} from '../answer/summary.ts';
+import { ofKind, type Cause, type CauseKind, type AnswerRoot } from '../answer/cause.ts';
+import type { WhyClaim } from '../answer/claims.ts';
 import {
   culpritFor,
   harmStep,
   isOverturned,
   judgedHarm,
-  strayIn,
+  deviationIn,
   switchedOff,
 } from './rule-causes.ts';
 
 export interface Explanation {
-  readonly brief: Brief;
+  readonly brief: WhySummary;
   /** The top-level statements of the detailed answer. Their causes are listed below them as a chain of steps. */
-  readonly roots: readonly Root[];
+  readonly roots: readonly AnswerRoot[];
   /** The causes behind the summary, which are searched for the rule to show below it. Defaults to `roots`. */
-  readonly grounds?: readonly Root[] | undefined;
+  readonly grounds?: readonly AnswerRoot[] | undefined;
   /** The summary's assertions, as data that tests check against the journal. Each cause carries its own claims. */
-  readonly claims: readonly Claim[];
+  readonly claims: readonly WhyClaim[];
 }
 
-/** The input to `explain`: a question about a state or an event, and the causes that were found for it. */
-export interface Topic extends Partial<Omit<Explanation, 'brief'>> {
+/** The input to `explainTopic`: a question about a state or an event, and the causes that were found for it. */
+export interface WhyTopic extends Partial<Omit<Explanation, 'brief'>> {
   readonly question: string;
   /** The direct answer. It supplies the summary if no cause can be blamed, and is the default for `roots`. */
-  readonly answer: Root;
+  readonly answer: AnswerRoot;
   /** The causes to search for a root cause. Defaults to all causes of `answer`. */
   readonly causes?: readonly Cause[];
   /** A clause that says what the root cause led to. By default it is derived from the causes. */
@@ -53,9 +58,9 @@ export interface Topic extends Partial<Omit<Explanation, 'brief'>> {
   readonly concerns?: (violation: Violation) => boolean;
 }
 
-export function explain(asked: Asked, topic: Topic): Explanation {
+export function explainTopic(query: Query, topic: WhyTopic): Explanation {
   const { question, answer, grounds, roots = [answer], causes = answer.because() } = topic;
-  const blame = blameAmong(asked, causes, topic.region ?? null);
+  const blame = blameAmong(query, causes, topic.region ?? null);
   const history = historyOf(topic, blame);
   const [root = null, ...later] = history;
   const turns = [
@@ -63,31 +68,32 @@ export function explain(asked: Asked, topic: Topic): Explanation {
     ...(blame?.others.slice(0, 1).map(stepOf) ?? []),
     ...later.toReversed(),
   ];
-  const effect = topic.effect ?? blame?.reason.effect ?? effectAlong(asked, causes);
-  const found = ruleBehind(asked, topic, effect, history) ?? {
-    reason: reasonFor(asked, topic, blame),
+  const effect = topic.effect ?? blame?.reason.effect ?? effectAlong(query, causes);
+  const found = ruleBehind(query, topic, effect, history) ?? {
+    reason: reasonFor(query, topic, blame),
     ...chosenSteps({ root, symptom: later[0] ?? null, turns, end: null }),
   };
   const claims = [...(topic.claims ?? [])];
-  const deed = found.reason.root;
-  const to = topic.until ?? asked.world.at;
-  if (deed.kind === 'command') claims.push({ type: 'caused', command: deed.n, from: deed.at, to });
+  const rootCause = found.reason.root;
+  const to = topic.until ?? query.world.at;
+  if (rootCause.kind === 'command')
+    claims.push({ type: 'caused', command: rootCause.n, from: rootCause.at, to });
   return { brief: { question, trace: null, remarks: [], ...found }, roots, grounds, claims };
 }
 
-function reasonFor(asked: Asked, topic: Topic, blame: Blame | null): Reason {
+function reasonFor(query: Query, topic: WhyTopic, blame: Blame | null): SummaryReason {
   const { answer, isDecided = false } = topic;
   if (blame !== null && !isDecided) {
     if (!blame.isWhole) return withEffect(blame, topic.effect ?? blame.reason.effect);
     // A root cause such as a split or a PD operator explains itself. Add an effect only if it led to an election or to
     // another operator.
     const sequels = ofKind(blame.suspect.path, 'elected', 'campaign', 'operator');
-    return withEffect(blame, effectAlong(asked, sequels));
+    return withEffect(blame, effectAlong(query, sequels));
   }
   // Causes that were chosen for this question answer it better than the present state does.
   const chosen = isDecided ? undefined : topic.causes?.[0];
   const { sentence = '' } = chosen ?? (answer.sentence ? answer : answer.because()[0]) ?? {};
-  const clause = topic.plain ?? (withoutStop(sentence) || t('No cause is on record'));
+  const clause = topic.plain ?? (withoutPeriod(sentence) || t('No cause is on record'));
   return reasonOf({ kind: 'none', clause });
 }
 
@@ -95,14 +101,14 @@ function reasonFor(asked: Asked, topic: Topic, blame: Blame | null): Reason {
 const TIMELESS: readonly CauseKind[] = ['vacancy', 'no-majority', 'behind', 'held-up', 'waited'];
 
 /** Returns the steps for the root cause and the events that followed from it, oldest first. */
-function historyOf({ answer, isDecided = false }: Topic, blame: Blame | null): BriefStep[] {
+function historyOf({ answer, isDecided = false }: WhyTopic, blame: Blame | null): SummaryStep[] {
   const { record, sentence, kind } = answer;
   const root = blame?.step ?? null;
   const path = blame?.suspect.path.filter((each) => !TIMELESS.includes(each.kind)) ?? [];
-  const isTold = record !== null && sentence !== '' && (isDecided || kind === 'sent');
+  const hasOwnStep = record !== null && sentence !== '' && (isDecided || kind === 'sent');
   const later = [...path, ...ofKind(answer.because(), 'committed')]
     .map(stepOf)
-    .concat(isTold ? [stepAt(record, sentence)] : [])
+    .concat(hasOwnStep ? [stepAt(record, sentence)] : [])
     .filter(({ n }) => n > (root?.n ?? -1))
     .toSorted((a, b) => a.n - b.n);
   return root === null ? later : [root, ...later];
@@ -113,19 +119,19 @@ function historyOf({ answer, isDecided = false }: Topic, blame: Blame | null): B
  * null if there is no evidence for any of these.
  */
 function ruleBehind(
-  asked: Asked,
-  { question, answer: { record }, concerns, since }: Topic,
+  query: Query,
+  { question, answer: { record }, concerns, since }: WhyTopic,
   effect: string | null,
-  history: readonly BriefStep[],
-): Omit<Brief, 'trace' | 'remarks'> | null {
-  const harm = concerns === undefined ? null : judgedHarm(asked, concerns);
-  const judged = harm && culpritFor(asked, harm);
-  const stuck = since === undefined ? null : { from: since, to: asked.world.at };
-  const blocking = stuck && strayIn(asked, stuck, ({ event }) => !event.said);
+  history: readonly SummaryStep[],
+): Omit<WhySummary, 'trace' | 'remarks'> | null {
+  const harm = concerns === undefined ? null : judgedHarm(query, concerns);
+  const judged = harm && culpritFor(query, harm);
+  const stuck = since === undefined ? null : { from: since, to: query.world.at };
+  const blocking = stuck && deviationIn(query, stuck, ({ event }) => !event.said);
   const own =
     record &&
-    (strayIn(asked, instantAt(record.at), ({ id }) => id.node === record.id.node) ??
-      (isOverturned(record) ? switchedOff(asked, record.at) : null));
+    (deviationIn(query, instantAt(record.at), ({ id }) => id.node === record.id.node) ??
+      (isOverturned(record) ? switchedOff(query, record.at) : null));
   const culprit = judged ?? blocking ?? own;
   if (culprit === null) return null;
   // The last step uses the effect, because the answer's sentence would quote the original rule, which was overridden.

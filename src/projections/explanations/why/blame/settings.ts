@@ -10,8 +10,8 @@ import {
 } from '../../../../tikv/config.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import { duration } from '../../../state/format.ts';
-import type { BriefRoot } from '../answer/brief.ts';
-import type { Asked } from '../../../topics/journal/search.ts';
+import type { RootCause } from '../answer/summary.ts';
+import type { Query } from '../../../topics/journal/search.ts';
 import { commandRoot } from './suspects.ts';
 import { whySet } from '../causes/scheduling.ts';
 import { settingAt } from '../../../topics/cluster/past-settings.ts';
@@ -22,17 +22,17 @@ type NumberName = {
 }[SettingName];
 
 /** Whether a setting was at least twice Loom's default, which is high enough to blame it for a wait. */
-export const isRaised = (asked: Asked, name: NumberName, at: Micros): boolean =>
-  settingAt(asked, name, at) >= 2 * SETTINGS[name].teach;
+export const isRaised = (query: Query, name: NumberName, at: Micros): boolean =>
+  settingAt(query, name, at) >= 2 * SETTINGS[name].teach;
 
 /** Returns a clause such as `network.latency is 200 ms`. */
-export const settingClause = (asked: Asked, name: SettingName, at: Micros): string =>
-  t('{name} is {value}', { name, value: settingValue(name, settingAt(asked, name, at)) });
+export const settingClause = (query: Query, name: SettingName, at: Micros): string =>
+  t('{name} is {value}', { name, value: settingValue(name, settingAt(query, name, at)) });
 
-export function settingRoot(asked: Asked, name: SettingName, at: Micros): BriefRoot {
-  const [change] = whySet(asked, at, name);
-  if (change !== undefined) return commandRoot(asked, change, null);
-  const value = settingValue(name, settingAt(asked, name, at));
+export function settingRoot(query: Query, name: SettingName, at: Micros): RootCause {
+  const [change] = whySet(query, at, name);
+  if (change !== undefined) return commandRoot(query, change, null);
+  const value = settingValue(name, settingAt(query, name, at));
   return { kind: 'setting', clause: t('The setting {name} is {value}', { name, value }) };
 }
 
@@ -53,16 +53,16 @@ function timeoutsOf(settings: Settings): { readonly shortest: number; readonly l
  * Returns the setting that makes the election timeout unusually long, if any. It compares durations, because a high
  * tick count is harmless if the ticks are short.
  */
-export function longTimeout(asked: Asked, at: Micros): SettingName | null {
-  const { settings } = asked.world;
+export function longTimeout(query: Query, at: Micros): SettingName | null {
+  const { settings } = query.world;
   const own = timeoutsOf(settings);
   const usual = timeoutsOf(settingsFrom({}));
   if (own.shortest >= 2 * usual.shortest)
-    return TIMEOUT_SETTINGS.find((name) => isRaised(asked, name, at)) ?? null;
+    return TIMEOUT_SETTINGS.find((name) => isRaised(query, name, at)) ?? null;
   return own.longest >= 2 * usual.longest ? LONGEST_TIMEOUT : null;
 }
 
-export function timeoutClause({ world: { settings } }: Asked): string {
+export function timeoutClause({ world: { settings } }: Query): string {
   const { shortest, longest } = timeoutsOf(settings);
   const time = duration(shortest * 1000);
   return settings[LONGEST_TIMEOUT] === 0

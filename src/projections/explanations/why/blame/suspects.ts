@@ -4,13 +4,13 @@
 import type { Command } from '../../../../sim/command.ts';
 import { isPdNode, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
 import { during, instantAt, last, withId } from '../../../topics/journal/search.ts';
-import type { Asked, RecordOf, Span } from '../../../topics/journal/search.ts';
-import type { Standing } from '../../../state/acts.ts';
-import type { BriefRoot } from '../answer/brief.ts';
+import type { Query, RecordOf, Interval } from '../../../topics/journal/search.ts';
+import type { StoppedRole } from '../../../state/acts.ts';
+import type { RootCause } from '../answer/summary.ts';
 import type { Cause } from '../answer/cause.ts';
-import type { Placed } from '../answer/chain.ts';
+import type { PlacedCause } from '../answer/chain.ts';
 import { lastElection, leaderLost } from '../causes/elections.ts';
-import type { Claim } from '../answer/claims.ts';
+import type { WhyClaim } from '../answer/claims.ts';
 import { faultOf, nodesOf } from '../../../../sim/commands/all.ts';
 import {
   hitsLink,
@@ -19,9 +19,9 @@ import {
   type FaultKind,
 } from '../../../../sim/commands/fault.ts';
 
-export type Suspect = Placed;
+export type Suspect = PlacedCause;
 
-export const commandOf = ({ act }: Cause): Command | null =>
+export const commandOfCause = ({ act }: Cause): Command | null =>
   act?.type === 'command' ? act.given.command : null;
 
 /** Whether the command only gives a client work, which disturbs nothing by itself. */
@@ -32,7 +32,7 @@ export const isFault = (command: Command | null): boolean =>
   command !== null && faultOf(command)?.does === 'break';
 
 function rankOf({ cause }: Suspect): number {
-  const command = commandOf(cause);
+  const command = commandOfCause(cause);
   if (isFault(command)) return 0;
   // Setting a timer only decides who wins an election, and does not cause one.
   return command?.type === 'set-timer' ? 2 : 1;
@@ -41,7 +41,7 @@ function rankOf({ cause }: Suspect): number {
 /** The distinct commands that disturbed the cluster. Faults come first, and the newest wins a tie. */
 export function disturbances(suspects: readonly Suspect[]): Suspect[] {
   return suspects
-    .filter(({ cause }) => cause.kind === 'action' && !isWork(commandOf(cause)))
+    .filter(({ cause }) => cause.kind === 'action' && !isWork(commandOfCause(cause)))
     .filter(
       ({ cause }, i, all) => all.findIndex((each) => each.cause.record === cause.record) === i,
     )
@@ -49,7 +49,7 @@ export function disturbances(suspects: readonly Suspect[]): Suspect[] {
 }
 
 /** The other disturbances that share the blame with this one. */
-export const besides = (root: Suspect, all: readonly Suspect[]): Suspect[] =>
+export const otherSuspects = (root: Suspect, all: readonly Suspect[]): Suspect[] =>
   all.filter((each) => each.cause.record !== root.cause.record && rankOf(each) <= rankOf(root));
 
 /** The nodes that a command is aimed at. */
@@ -62,17 +62,17 @@ export function nodesNamed(command: Command | null): NodeId[] {
 }
 
 /** Makes a command the root cause. It calls a node the leader only if it led the Region in question. */
-export function commandRoot(asked: Asked, cause: Cause, region: RegionId | null): BriefRoot {
+export function commandRoot(query: Query, cause: Cause, region: RegionId | null): RootCause {
   const { act, record } = cause;
   if (act?.type !== 'command') return { kind: 'none', clause: cause.sentence };
-  const given = { ...act.given, standing: standingAt(asked, cause, region) };
-  return { kind: 'command', given, at: record.at, n: record.n };
+  const issued = { ...act.given, standing: roleAt(query, cause, region) };
+  return { kind: 'command', given: issued, at: record.at, n: record.n };
 }
 
 const TAKES_OUT: readonly FaultKind[] = ['power', 'pause', 'cut'];
 
-function standingAt(asked: Asked, cause: Cause, region: RegionId | null): Standing | null {
-  const command = commandOf(cause);
+function roleAt(query: Query, cause: Cause, region: RegionId | null): StoppedRole | null {
+  const command = commandOfCause(cause);
   const fault = command && faultOf(command);
   if (command === null || fault?.does !== 'break' || !TAKES_OUT.includes(fault.kind)) return null;
   // “The leader” follows the command's clause, so that clause must name no other node.
@@ -80,33 +80,33 @@ function standingAt(asked: Asked, cause: Cause, region: RegionId | null): Standi
   if (node === undefined || others.length > 0) return null;
   const { record } = cause;
   if (isPdNode(node)) {
-    const elected = last(asked, 'pd/became-leader', record);
+    const elected = last(query, 'pd/became-leader', record);
     return elected?.id.node === node ? { type: 'pd-leader' } : null;
   }
-  const won = region === null ? null : lastElection(asked, region, record);
+  const won = region === null ? null : lastElection(query, region, record);
   if (won?.id.node !== node) return null;
-  const hasLost = leaderLost(asked, won, instantAt(record.at - 1)).length > 0;
+  const hasLost = leaderLost(query, won, instantAt(record.at - 1)).length > 0;
   return hasLost ? null : { type: 'leader', term: won.event.term };
 }
 
 /** The command that ended a fault, if one has. */
-export function repairOf(asked: Asked, cause: Cause): RecordOf<'command/given'> | null {
-  const command = commandOf(cause);
+export function repairOf(query: Query, cause: Cause): RecordOf<'command/given'> | null {
+  const command = commandOfCause(cause);
   const fault = command && faultOf(command);
   if (fault?.does !== 'break') return null;
-  const since = { from: cause.record.at, to: asked.world.at };
+  const since = { from: cause.record.at, to: query.world.at };
   if (fault.kind === 'cut') {
     const [healed] = during(
-      asked,
+      query,
       'network/healed',
       since,
       ({ n, event }) => n > cause.record.n && hitsLink(fault, event),
     );
-    return healed === undefined ? null : withId(asked, 'command/given', healed, healed.cause);
+    return healed === undefined ? null : withId(query, 'command/given', healed, healed.cause);
   }
   const isRepair = ({ n, event }: RecordOf<'command/given'>): boolean =>
     n > cause.record.n && ends(fault, faultOf(event.command));
-  return during(asked, 'command/given', since, isRepair)[0] ?? null;
+  return during(query, 'command/given', since, isRepair)[0] ?? null;
 }
 
 /** A repair ends a fault. So does another fault that overwrites it, such as a new latency on the same link. */
@@ -129,7 +129,7 @@ function ends(fault: CommandFault, later: CommandFault | null): boolean {
 }
 
 /** A command may act through earlier events, such as an election, so its effect begins with the oldest cause on the path. */
-export const causedBy = ({ cause, path }: Suspect, { from, to }: Span): Claim => ({
+export const causedBy = ({ cause, path }: Suspect, { from, to }: Interval): WhyClaim => ({
   type: 'caused',
   command: cause.record.n,
   from: Math.min(from, ...path.map(({ record }) => record.at)),

@@ -9,48 +9,48 @@ import {
   isOf,
   last,
   latest,
-  type Asked,
-  type Member,
+  type Query,
+  type ReplicaRef,
   type RecordOf,
-  type Span,
+  type Interval,
 } from '../../../topics/journal/search.ts';
 import { duration, nodeName } from '../../../state/format.ts';
 import type { Replica } from '../../../state/raft.ts';
-import { cause, outcome, type Cause, claiming, withDecision } from '../answer/cause.ts';
+import { cause, effectCause, type Cause, withClaims, withDecision } from '../answer/cause.ts';
 import {
   cutsBetween,
-  diskTroubles,
+  diskFaults,
   FULL_DISK,
   outages,
   regionOf,
-  silence,
+  whySilent,
   SLOW_DISK,
-  type Awaited,
+  type MessageFilter,
 } from './obstacles.ts';
 import { whyOrdered, whySet } from './scheduling.ts';
 import { lastStart, regionAt, stateAt } from '../../../topics/raft/past-state.ts';
 
-type Growth = RecordOf<'raft/appended' | 'raftstore/snapshot-installed'>;
+type LogGrowth = RecordOf<'raft/appended' | 'raftstore/snapshot-installed'>;
 
 /** The last time that a replica's log grew. */
-const lastGrowth = (asked: Asked, member: Member, at: Micros): Growth | null =>
-  latest<Growth>([
-    last(asked, 'raft/appended', at, isOf(member)),
-    last(asked, 'raftstore/snapshot-installed', at, isOf(member)),
+const lastGrowth = (query: Query, member: ReplicaRef, at: Micros): LogGrowth | null =>
+  latest<LogGrowth>([
+    last(query, 'raft/appended', at, isOf(member)),
+    last(query, 'raftstore/snapshot-installed', at, isOf(member)),
   ]);
 
 /** The end of a replica's log at that time, or 0 if that is not on record. */
-export function lastIndexAt(asked: Asked, member: Member, at: Micros): number {
-  const event = lastGrowth(asked, member, at)?.event;
+export function lastIndexAt(query: Query, member: ReplicaRef, at: Micros): number {
+  const event = lastGrowth(query, member, at)?.event;
   return (event?.type === 'raft/appended' ? event.entries.at(-1)?.index : event?.index) ?? 0;
 }
 
 /** Returns a replica's applied index at `at`. If no record of it is left, falls back to the current index. */
-export function appliedAt(asked: Asked, member: Member, at: Micros): number {
+export function appliedAt(query: Query, member: ReplicaRef, at: Micros): number {
   const types = ['raftstore/applied', 'raftstore/snapshot-installed'] as const;
-  const records = types.map((type) => last(asked, type, at, isOf(member)));
-  const { event } = latest([lastStart(asked, member, at), ...records]) ?? {};
-  if (event === undefined) return asked.world.replicas[member.store]?.[member.region]?.applied ?? 0;
+  const records = types.map((type) => last(query, type, at, isOf(member)));
+  const { event } = latest([lastStart(query, member, at), ...records]) ?? {};
+  if (event === undefined) return query.world.replicas[member.store]?.[member.region]?.applied ?? 0;
   return 'index' in event ? event.index : event.applied;
 }
 
@@ -59,60 +59,63 @@ export function appliedAt(asked: Asked, member: Member, at: Micros): number {
  * is down or cut off at the end of the span.
  */
 export function catchingUp(
-  asked: Asked,
-  leader: Member,
+  query: Query,
+  leader: ReplicaRef,
   follower: Pick<Replica, 'store' | 'peer'>,
-  span: Span,
+  span: Interval,
 ): Cause[] {
   const { peer } = follower;
   const member = { store: follower.store, region: leader.region };
   const isOurs = (each: RecordOf<'raft/progress-changed'>): boolean =>
     isOf(leader)(each) && each.event.peer === peer;
   const stalled = [
-    last(asked, 'raft/progress-changed', span.from, isOurs),
-    ...during(asked, 'raft/progress-changed', span, isOurs),
+    last(query, 'raft/progress-changed', span.from, isOurs),
+    ...during(query, 'raft/progress-changed', span, isOurs),
   ].find((each) => each !== null && (each.event.state !== 'Replicate' || each.event.paused));
   const end = instantAt(span.to);
-  if (!stalled || outages(asked, member.store, end).length > 0) return [];
-  if (cutsBetween(asked, leader.store, member.store, end).length > 0) return [];
-  const wanted = snapshotWanted(asked, member, peer, span);
+  if (!stalled || outages(query, member.store, end).length > 0) return [];
+  if (cutsBetween(query, leader.store, member.store, end).length > 0) return [];
+  const requested = snapshotRequest(query, member, peer, span);
   // A new leader also probes followers that are up to date, so check that this one really lacked entries.
-  const committed = last(asked, 'raft/committed', span.from, isOf(leader))?.event.index ?? 0;
-  if (wanted === null && lastIndexAt(asked, member, span.from) >= committed) return [];
+  const committed = last(query, 'raft/committed', span.from, isOf(leader))?.event.index ?? 0;
+  if (requested === null && lastIndexAt(query, member, span.from) >= committed) return [];
   const store = nodeName(member.store);
   const because = (): Cause[] => {
-    const wait = { from: wanted?.at ?? span.from, to: span.to };
-    const held = holdUps(asked, leader.store, member, { ...wait, isSnapshot: wanted !== null });
-    return held.length > 0 ? held : whyBehind(asked, member, leader.store, span.from);
+    const wait = { from: requested?.at ?? span.from, to: span.to };
+    const delays = delayCauses(query, leader.store, member, {
+      ...wait,
+      isSnapshot: requested !== null,
+    });
+    return delays.length > 0 ? delays : whyBehind(query, member, leader.store, span.from);
   };
-  if (wanted === null) {
+  if (requested === null) {
     const sentence = t('{store} first had to catch up on the entries that it had missed.', {
       store,
     });
     return [cause(['behind', member.store], stalled, sentence, because)];
   }
-  const since = { from: wanted.at, to: span.to };
+  const since = { from: requested.at, to: span.to };
   const until =
-    during(asked, 'raftstore/snapshot-installed', since, isOf(member))[0]?.at ?? span.to;
+    during(query, 'raftstore/snapshot-installed', since, isOf(member))[0]?.at ?? span.to;
   const effect = t(
     '{store} {isOver, select, true {waited} other {has waited}} {time} for a snapshot',
-    { store, isOver: until < asked.world.at, time: duration(until - wanted.at) },
+    { store, isOver: until < query.world.at, time: duration(until - requested.at) },
   );
-  return [withDecision(asked, outcome(['fact', member.store], wanted, effect, because))];
+  return [withDecision(query, effectCause(['fact', member.store], requested, effect, because))];
 }
 
 const SNAPSHOT_RATE = 'server.snap-io-max-bytes-per-sec';
 
 /** Finds the faults and settings that delayed a leader's snapshot, or its other messages, to a replica. */
-function holdUps(
-  asked: Asked,
+function delayCauses(
+  query: Query,
   leader: NodeId,
-  member: Member,
-  wait: Span & { readonly isSnapshot: boolean },
+  member: ReplicaRef,
+  wait: Interval & { readonly isSnapshot: boolean },
 ): Cause[] {
   const awaited = wait.isSnapshot ? ofSnapshot(member) : ofRegion(member);
   const made = last(
-    asked,
+    query,
     'raftstore/snapshot-generating',
     wait.to,
     isOf({ ...member, store: leader }),
@@ -120,73 +123,73 @@ function holdUps(
   // Blame the snapshot rate limit only if building the snapshot took more than a tenth of the wait.
   const isThrottled = wait.isSnapshot && 10 * (made?.event.microseconds ?? 0) > wait.to - wait.from;
   return [
-    ...silence(asked, leader, member.store, { ...wait, awaited }),
-    ...diskTroubles(asked, member.store, wait, [...SLOW_DISK, ...FULL_DISK]),
-    ...(isThrottled ? whySet(asked, wait.to, SNAPSHOT_RATE) : []),
+    ...whySilent(query, leader, member.store, { ...wait, awaited }),
+    ...diskFaults(query, member.store, wait, [...SLOW_DISK, ...FULL_DISK]),
+    ...(isThrottled ? whySet(query, wait.to, SNAPSHOT_RATE) : []),
   ];
 }
 
 /** Finds what has kept a new replica from getting its data since it was `added`. */
-function firstSnapshot(asked: Asked, leader: NodeId, member: Member, added: Span): Cause[] {
-  const peers = regionAt(asked, { ...member, store: leader }, added.to)?.peers ?? [];
+function firstSnapshot(query: Query, leader: NodeId, member: ReplicaRef, added: Interval): Cause[] {
+  const peers = regionAt(query, { ...member, store: leader }, added.to)?.peers ?? [];
   const peer = peers.find(({ storeId }) => storeNode(storeId) === member.store);
-  const wanted = peer === undefined ? null : snapshotWanted(asked, member, peer.id, added);
-  const wait = { from: wanted?.at ?? added.from, to: added.to };
+  const requested = peer === undefined ? null : snapshotRequest(query, member, peer.id, added);
+  const wait = { from: requested?.at ?? added.from, to: added.to };
   return [
-    ...outages(asked, leader, wait),
-    ...holdUps(asked, leader, member, { ...wait, isSnapshot: wanted !== null }),
+    ...outages(query, leader, wait),
+    ...delayCauses(query, leader, member, { ...wait, isSnapshot: requested !== null }),
   ];
 }
 
 /** Finds the leader's first attempt to build or send the snapshot that a follower needed during `span`. */
-function snapshotWanted(asked: Asked, member: Member, peer: PeerId, span: Span) {
-  const since = { from: (lastGrowth(asked, member, span.from)?.at ?? -1) + 1, to: span.to };
+function snapshotRequest(query: Query, member: ReplicaRef, peer: PeerId, span: Interval) {
+  const since = { from: (lastGrowth(query, member, span.from)?.at ?? -1) + 1, to: span.to };
   const isFor = having({ region: member.region, to: peer });
-  const postponed = during(asked, 'raft/snapshot-postponed', since, isFor);
-  const [sent = null] = during(asked, 'raft/snapshot-sent', since, isFor);
+  const postponed = during(query, 'raft/snapshot-postponed', since, isFor);
+  const [sent = null] = during(query, 'raft/snapshot-sent', since, isFor);
   return postponed.find(having({ reason: 'not-ready' })) ?? sent;
 }
 
 const ofRegion =
-  ({ region }: Member): Awaited =>
+  ({ region }: ReplicaRef): MessageFilter =>
   ({ event }) =>
     regionOf(event.message) === region;
 
 const ofSnapshot =
-  ({ region }: Member): Awaited =>
+  ({ region }: ReplicaRef): MessageFilter =>
   ({ event: { message } }) =>
     regionOf(message) === region &&
     (message.type !== 'raft' || message.extra?.startsWith('snapshot') === true);
 
 /** Explains why a replica lacked entries: it is new and its snapshot has not arrived, or it missed them. */
 export function whyBehind(
-  asked: Asked,
-  member: Member,
+  query: Query,
+  member: ReplicaRef,
   leader: NodeId | null,
   at: Micros,
 ): Cause[] {
   const { store } = member;
-  const had = lastGrowth(asked, member, at - 1);
-  const isNew = had === null || ['empty', 'absent'].includes(stateAt(asked, member, at - 1).state);
-  const [added] = isNew ? whyMembership(asked, member, at) : [];
+  const had = lastGrowth(query, member, at - 1);
+  const isNew = had === null || ['empty', 'absent'].includes(stateAt(query, member, at - 1).state);
+  const [added] = isNew ? whyMembership(query, member, at) : [];
   if (leader === null || leader === store) return added ? [added] : [];
   if (added !== undefined) {
     const { record } = added;
-    const held = firstSnapshot(asked, leader, member, { from: record.at, to: at });
+    const delays = firstSnapshot(query, leader, member, { from: record.at, to: at });
     const waited = t('{store} had waited {time} for its first snapshot.', {
       store: nodeName(store),
       time: duration(at - record.at),
     });
-    return held.length === 0
+    return delays.length === 0
       ? [added]
-      : [cause(['behind', store], record, waited, () => held), added];
+      : [cause(['behind', store], record, waited, () => delays), added];
   }
   // A store that never had the Region can only have missed entries from after its leader got the Region.
-  const since = had ?? lastStart(asked, { ...member, store: leader }, at);
+  const since = had ?? lastStart(query, { ...member, store: leader }, at);
   const span = { from: since?.at ?? 0, to: at };
   const missed = [
-    ...silence(asked, leader, store, { ...span, awaited: ofRegion(member) }),
-    ...diskTroubles(asked, store, span, SLOW_DISK),
+    ...whySilent(query, leader, store, { ...span, awaited: ofRegion(member) }),
+    ...diskFaults(query, store, span, SLOW_DISK),
   ];
   const sentence = t('{store} had fallen behind.', { store: nodeName(store) });
   return missed
@@ -198,10 +201,10 @@ export function whyBehind(
  * Finds the membership change that added, demoted or removed a store's replica, whichever explains its state at `at`.
  * The cause points to the record of the first replica that applied the change.
  */
-export function whyMembership(asked: Asked, member: Member, at: Micros): Cause[] {
+export function whyMembership(query: Query, member: ReplicaRef, at: Micros): Cause[] {
   const { store, region } = member;
   const ever = { from: 0, to: at };
-  const changes = during(asked, 'raftstore/region-changed', ever, having({ region })).toSorted(
+  const changes = during(query, 'raftstore/region-changed', ever, having({ region })).toSorted(
     (a, b) => a.event.index - b.event.index,
   );
   const roles = changes.map(
@@ -214,7 +217,7 @@ export function whyMembership(asked: Asked, member: Member, at: Micros): Cause[]
   // The oldest change on record cannot be compared with an earlier member list. It counts only if it lists the store as
   // a learner, which is how new replicas start, or if it omits a store that had a log.
   const role = roles[turn];
-  const hadLog = lastGrowth(asked, member, change.at - 1) !== null;
+  const hadLog = lastGrowth(query, member, change.at - 1) !== null;
   if (turn === 0 && role !== 'Learner' && !(hadLog && role === undefined)) return [];
   const hadReplica = turn === 0 ? hadLog : roles[turn - 1] !== undefined;
   if (role && hadReplica && roles.at(-1) !== 'Learner') return [];
@@ -222,6 +225,8 @@ export function whyMembership(asked: Asked, member: Member, at: Micros): Cause[]
     '{store} {has, select, true {got a replica} demoted {became a learner} other {lost its replica}} of Region {region}',
     { store: nodeName(store), has: role && hadReplica ? 'demoted' : !!role, region },
   );
-  const changed = outcome(['fact', store], change, effect, () => whyOrdered(asked, region, change));
-  return [claiming(changed, { type: 'listed', store, n: change.n, role: role ?? null })];
+  const changed = effectCause(['fact', store], change, effect, () =>
+    whyOrdered(query, region, change),
+  );
+  return [withClaims(changed, { type: 'listed', store, n: change.n, role: role ?? null })];
 }

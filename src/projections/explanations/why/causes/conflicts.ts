@@ -8,36 +8,36 @@ import {
   having,
   last,
   latest,
-  type Asked,
+  type Query,
   type RecordOf,
 } from '../../../topics/journal/search.ts';
 import { shown } from '../../../state/format.ts';
 import { conflictKind } from '../../../topics/transactions/conflict-kind.ts';
 import { tsWord, txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { cause, type Cause } from '../answer/cause.ts';
-import type { Claim } from '../answer/claims.ts';
+import type { WhyClaim } from '../answer/claims.ts';
 import { requestOf } from './requests.ts';
 import type { Verdict } from '../../../../tikv/rules/rule.ts';
 import type { Decision } from '../../../topics/rules/decision.ts';
 import { decisionOf, impliedDecision } from '../../../topics/rules/decisions.ts';
-import { expiryOf, rulingIn } from './rulings.ts';
+import { expiryOf, decisionAnswer } from './rule-decisions.ts';
 import type { PlainTs } from '../../../../tikv/mvcc/timestamp.ts';
 
 /** Names the transaction that got to the key first. The result is empty if the error is not about such a conflict. */
-export function cameFirst(asked: Asked, error: PlainTxnError, before: JournalRecord): Cause[] {
+export function cameFirst(query: Query, error: PlainTxnError, before: JournalRecord): Cause[] {
   const isConflict = error.kind === 'WriteConflict' && error.conflictStartTs !== error.startTs;
   if (!isConflict && error.kind !== 'AlreadyExist') return [];
   const { key } = error;
   const startTs = error.kind === 'WriteConflict' ? error.conflictStartTs : error.existingStartTs;
-  const prewriting = last(asked, 'client/txn-prewriting', before, having({ startTs }));
+  const prewriting = last(query, 'client/txn-prewriting', before, having({ startTs }));
   const since = { from: prewriting?.at ?? 0, to: before.at };
-  const [written] = during(asked, 'mvcc/write-written', since, having({ startTs, key }));
+  const [written] = during(query, 'mvcc/write-written', since, having({ startTs, key }));
   const record = written ?? prewriting;
   if (record === null) return [];
-  const txn = txnLabel(asked.world, startTs);
+  const txn = txnLabel(query.world, startTs);
   const name = shown(key);
   const type = written?.event.writeType;
-  const commitTs = written ? tsWord(asked.world, written.event.commitTs) : '';
+  const commitTs = written ? tsWord(query.world, written.event.commitTs) : '';
   const sentence = t(
     'Transaction {txn} came first: it {type, select, none {was committing {key}} Rollback {left a rollback record on {key}} Lock {only locked {key}, and committed at timestamp {commitTs}} other {committed {key} at timestamp {commitTs}}}.',
     { txn, type: type ?? 'none', key: name, commitTs },
@@ -48,13 +48,13 @@ export function cameFirst(asked: Asked, error: PlainTxnError, before: JournalRec
       : type === 'Put' || type === 'Delete'
         ? t('transaction {txn} wrote {key} first', { txn, key: name })
         : t('transaction {txn} got to {key} first', { txn, key: name });
-  const because = (): Cause[] => (prewriting === null ? [] : requestOf(asked, prewriting.event.op));
-  const decision = error.kind === 'WriteConflict' ? conflictDecision(asked, error, before) : null;
+  const because = (): Cause[] => (prewriting === null ? [] : requestOf(query, prewriting.event.op));
+  const decision = error.kind === 'WriteConflict' ? conflictDecision(query, error, before) : null;
   return [{ ...cause(['conflict', key], record, sentence, because), effect, decision }];
 }
 
 function conflictDecision(
-  asked: Asked,
+  query: Query,
   { startTs, key, conflictStartTs }: Extract<PlainTxnError, { kind: 'WriteConflict' }>,
   before: JournalRecord,
 ): Decision | null {
@@ -66,7 +66,7 @@ function conflictDecision(
   const rejected = latest(
     (['txn/prewrite-rejected', 'txn/lock-rejected'] as const).map((type) =>
       last(
-        asked,
+        query,
         type,
         before,
         ({ event }) => event.startTs === startTs && event.verdicts.some(isConflict),
@@ -74,21 +74,21 @@ function conflictDecision(
     ),
   );
   const verdict = rejected?.event.verdicts.find(isConflict);
-  if (rejected && verdict) return decisionOf(asked, rejected, verdict);
-  return newerLock(asked, startTs, before)?.decision ?? null;
+  if (rejected && verdict) return decisionOf(query, rejected, verdict);
+  return newerLock(query, startTs, before)?.decision ?? null;
 }
 
 /**
  * Finds the prewrite that ran into the lock of a newer transaction. The store answers KeyIsLocked, and the client turns
  * that into a WriteConflict, so no store has a record of the conflict.
  */
-function newerLock(asked: Asked, startTs: PlainTs, before: JournalRecord): Cause | null {
+function newerLock(query: Query, startTs: PlainTs, before: JournalRecord): Cause | null {
   const lockIn = ({ event }: RecordOf<'txn/prewrite-rejected'>) =>
     event.errors
       .filter((error) => error.kind === 'KeyIsLocked')
       .find(({ lockVersion }) => Number(lockVersion) > Number(startTs));
   const rejected = last(
-    asked,
+    query,
     'txn/prewrite-rejected',
     before,
     (each) => each.event.startTs === startTs && lockIn(each) !== undefined,
@@ -99,12 +99,12 @@ function newerLock(asked: Asked, startTs: PlainTs, before: JournalRecord): Cause
   const sentence = t(
     'The newer transaction {txn} had locked {key}, which counts as a write conflict.',
     {
-      txn: txnLabel(asked.world, lockTs),
+      txn: txnLabel(query.world, lockTs),
       key: shown(key),
     },
   );
   // The prewrite may have hit several locks, so show the values of the one that caused the conflict.
-  const implied = impliedDecision(asked, rejected);
+  const implied = impliedDecision(query, rejected);
   const decision = implied && { ...implied, values: { key, lockTs, startTs } };
   return { ...cause(['conflict', key], rejected, sentence), decision };
 }
@@ -113,16 +113,16 @@ function newerLock(asked: Asked, startTs: PlainTs, before: JournalRecord): Cause
  * Finds the rule decision that forced a transaction to start over: a newer transaction's lock, a deadlock, or the
  * expiry of its own lock. `kind` is the kind of error, and `end` is the client's record that ends the failed attempt.
  */
-export function whyDiscarded(asked: Asked, kind: string | undefined, end: JournalRecord): Cause[] {
-  const begun = last(asked, 'client/txn-begun', end, ({ id }) => id.node === end.id.node);
+export function whyDiscarded(query: Query, kind: string | undefined, end: JournalRecord): Cause[] {
+  const begun = last(query, 'client/txn-begun', end, ({ id }) => id.node === end.id.node);
   if (begun === null) return [];
   const { startTs } = begun.event;
-  const lock = kind === 'WriteConflict' ? newerLock(asked, startTs, end) : null;
+  const lock = kind === 'WriteConflict' ? newerLock(query, startTs, end) : null;
   if (lock !== null) return [lock];
   const deadlock =
-    kind === 'Deadlock' ? last(asked, 'txn/deadlock-found', end, having({ startTs })) : null;
-  const ruling = deadlock ? rulingIn(asked, deadlock) : expiryOf(asked, startTs, end);
-  return ruling?.record ? [{ ...ruling, kind: 'conflict', record: ruling.record }] : [];
+    kind === 'Deadlock' ? last(query, 'txn/deadlock-found', end, having({ startTs })) : null;
+  const decided = deadlock ? decisionAnswer(query, deadlock) : expiryOf(query, startTs, end);
+  return decided?.record ? [{ ...decided, kind: 'conflict', record: decided.record }] : [];
 }
 
 type Kind = PessimisticLockNotFoundReason | ReturnType<typeof conflictKind>;
@@ -137,7 +137,7 @@ const PRECEDED_BY: Readonly<Partial<Record<Kind, 'lock' | 'commit' | 'record'>>>
 };
 
 /** Returns what an operation's error message asserts about other transactions, as data that tests can verify. */
-export function errorClaims({ event: { op, outcome } }: RecordOf<'client/op-ended'>): Claim[] {
+export function errorClaims({ event: { op, outcome } }: RecordOf<'client/op-ended'>): WhyClaim[] {
   if (outcome.status !== 'failed' || outcome.why.type !== 'txn-refused') return [];
   const { error } = outcome.why;
   if (error.kind !== 'WriteConflict' && error.kind !== 'PessimisticLockNotFound') return [];

@@ -8,15 +8,15 @@ import type { OperatorState } from '../../../state/pd.ts';
 import { cause, type Cause } from '../answer/cause.ts';
 import { lastElection } from './elections.ts';
 import { noMajority } from './majority.ts';
-import { diskTroubles, SLOW_DISK } from './obstacles.ts';
+import { diskFaults, SLOW_DISK } from './obstacles.ts';
 import { mergesOf, whyOrdered } from './scheduling.ts';
 import {
   during,
   isOf,
   last,
-  type Asked,
-  type Member,
-  type Span,
+  type Query,
+  type ReplicaRef,
+  type Interval,
 } from '../../../topics/journal/search.ts';
 
 /** The admin commands that change a Region, with the name that a sentence uses for each. */
@@ -38,29 +38,29 @@ export const EPOCH_CHANGES = [
 const CHANGE_ENDS = [...EPOCH_CHANGES, 'raftstore/snapshot-installed'] as const;
 
 /** Finds what kept a replica from applying its Region's changes or installing a snapshot during `span`. */
-export function diskWaits(asked: Asked, member: Member, span: Span): Cause[] {
-  if (asked.records.ofType('disk/fault-set').length === 0) return [];
-  return [...changeWaits(asked, member, span), ...snapshotWaits(asked, member, span)];
+export function diskWaits(query: Query, member: ReplicaRef, span: Interval): Cause[] {
+  if (query.records.ofType('disk/fault-set').length === 0) return [];
+  return [...changeWaits(query, member, span), ...snapshotWaits(query, member, span)];
 }
 
-function changeWaits(asked: Asked, member: Member, span: Span): Cause[] {
+function changeWaits(query: Query, member: ReplicaRef, span: Interval): Cause[] {
   const { store, region } = member;
   const ever = { from: 0, to: span.to };
-  const ends = CHANGE_ENDS.flatMap((type) => during(asked, type, ever, isOf(member)));
+  const ends = CHANGE_ENDS.flatMap((type) => during(query, type, ever, isOf(member)));
   const endOf = (index: number): number =>
     Math.min(...ends.filter(({ event }) => event.index >= index).map(({ at }) => at));
   // A replica that joined later gets the earlier changes with its snapshot.
-  const born = last(asked, 'raftstore/peer-created', span.to, isOf(member))?.n ?? -1;
-  const proposed = during(asked, 'raftstore/admin-proposed', ever, ({ n }) => n > born).find(
+  const born = last(query, 'raftstore/peer-created', span.to, isOf(member))?.n ?? -1;
+  const proposed = during(query, 'raftstore/admin-proposed', ever, ({ n }) => n > born).find(
     ({ event }) =>
       event.region === region && event.command in CHANGES && endOf(event.index) > span.from,
   );
   if (proposed === undefined) return [];
   const { index, command } = proposed.event;
   const wait = { from: Math.max(proposed.at, span.from), to: Math.min(endOf(index), span.to) };
-  const own = diskTroubles(asked, store, wait, SLOW_DISK);
+  const own = diskFaults(query, store, wait, SLOW_DISK);
   const causes =
-    own.length > 0 || proposed.id.node !== store ? own : noMajority(asked, member, wait);
+    own.length > 0 || proposed.id.node !== store ? own : noMajority(query, member, wait);
   const sentence = t(
     '{store} could not finish {change} in Region {region}{isOwn, select, true {, because it had to wait for its disk} other {}}.',
     {
@@ -70,23 +70,23 @@ function changeWaits(asked: Asked, member: Member, span: Span): Cause[] {
       isOwn: own.length > 0,
     },
   );
-  const because = (): Cause[] => [...causes, ...whyOrdered(asked, region, proposed)];
+  const because = (): Cause[] => [...causes, ...whyOrdered(query, region, proposed)];
   return causes.length === 0
     ? []
     : [cause(own.length > 0 ? ['disk-wait', store] : 'no-majority', proposed, sentence, because)];
 }
 
-function snapshotWaits(asked: Asked, member: Member, span: Span): Cause[] {
+function snapshotWaits(query: Query, member: ReplicaRef, span: Interval): Cause[] {
   const { store, region } = member;
-  const installed = last(asked, 'raftstore/snapshot-installed', span.from, isOf(member))?.n ?? -1;
+  const installed = last(query, 'raftstore/snapshot-installed', span.from, isOf(member))?.n ?? -1;
   // A split can also initialize a replica that a message had created.
-  const isFilled = asked.world.replicas[store]?.[region]?.initialized === true;
+  const isFilled = query.world.replicas[store]?.[region]?.initialized === true;
   const began =
-    last(asked, 'raftstore/snapshot-installing', span.to, isOf(member)) ??
-    (isFilled ? null : last(asked, 'raftstore/peer-created', span.to, isOf(member)));
+    last(query, 'raftstore/snapshot-installing', span.to, isOf(member)) ??
+    (isFilled ? null : last(query, 'raftstore/peer-created', span.to, isOf(member)));
   if (began === null || began.n < installed) return [];
   const wait = { from: Math.max(span.from, began.at), to: span.to };
-  const disk = diskTroubles(asked, store, wait, SLOW_DISK);
+  const disk = diskFaults(query, store, wait, SLOW_DISK);
   const sentence = t(
     '{store} could not install a snapshot of Region {region}, because it had to wait for its disk.',
     { store: nodeName(store), region },
@@ -95,26 +95,26 @@ function snapshotWaits(asked: Asked, member: Member, span: Span): Cause[] {
 }
 
 /** Like `diskWaits`, for the store that led the Region and for the merge that the Region was frozen for. */
-export function regionWaits(asked: Asked, region: RegionId, span: Span): Cause[] {
-  const store = lastElection(asked, region, span.to)?.id.node;
+export function regionWaits(query: Query, region: RegionId, span: Interval): Cause[] {
+  const store = lastElection(query, region, span.to)?.id.node;
   return [
-    ...(store === undefined ? [] : diskWaits(asked, { store, region }, span)),
-    ...mergeWaits(asked, region, span),
+    ...(store === undefined ? [] : diskWaits(query, { store, region }, span)),
+    ...mergeWaits(query, region, span),
   ];
 }
 
 /** Only the target's leader ends a freeze, and only once its own replica of the source is frozen too. */
-function mergeWaits(asked: Asked, source: RegionId, span: Span): Cause[] {
+function mergeWaits(query: Query, source: RegionId, span: Interval): Cause[] {
   const isOurs = ({ event }: { event: { region: RegionId } }): boolean => event.region === source;
-  const frozen = last(asked, 'raftstore/merge-prepared', span.to, isOurs);
-  const thawed = last(asked, 'raftstore/merge-rolled-back', span.from, isOurs);
+  const frozen = last(query, 'raftstore/merge-prepared', span.to, isOurs);
+  const thawed = last(query, 'raftstore/merge-rolled-back', span.from, isOurs);
   if (frozen === null || (thawed?.event.index ?? -1) > frozen.event.index) return [];
   const target = frozen.event.target.id;
-  const store = lastElection(asked, target, span.to)?.id.node;
+  const store = lastElection(query, target, span.to)?.id.node;
   if (store === undefined) return [];
-  if (mergesOf(asked, source, span.from).some(({ id }) => id.node === store)) return [];
-  const stalled = [source, target].flatMap((region) => diskWaits(asked, { store, region }, span));
-  const causes = stalled.length > 0 ? stalled : noMajority(asked, { store, region: target }, span);
+  if (mergesOf(query, source, span.from).some(({ id }) => id.node === store)) return [];
+  const stalled = [source, target].flatMap((region) => diskWaits(query, { store, region }, span));
+  const causes = stalled.length > 0 ? stalled : noMajority(query, { store, region: target }, span);
   const sentence = t(
     'Region {source} stayed frozen, because its merge had to wait for Region {target} on {store}.',
     { source, store: nodeName(store), target },
@@ -123,12 +123,12 @@ function mergeWaits(asked: Asked, source: RegionId, span: Span): Cause[] {
 }
 
 /** Finds the disks that are delaying an operator's step, or were when PD gave up on it. */
-export function operatorWaits(asked: Asked, operator: OperatorState): Cause[] {
+export function operatorWaits(query: Query, operator: OperatorState): Cause[] {
   const { plan, step, stepsAt, createdAt, endedAt } = operator;
   const next = plan.steps[step];
   if (next === undefined) return [];
   const region = plan.regionId;
-  const span = { from: stepsAt.at(-1) ?? createdAt, to: endedAt ?? asked.world.at };
+  const span = { from: stepsAt.at(-1) ?? createdAt, to: endedAt ?? query.world.at };
   // A step waits for the replica that it names, and a merge for all replicas of its source.
   const awaited =
     next.type === 'MergeRegion'
@@ -137,15 +137,15 @@ export function operatorWaits(asked: Asked, operator: OperatorState): Cause[] {
         ? [{ region, store: storeNode(next.toStore) }]
         : [];
   return [
-    ...regionWaits(asked, region, span),
-    ...awaited.flatMap((member) => replicaWaits(asked, member, span)),
+    ...regionWaits(query, region, span),
+    ...awaited.flatMap((member) => replicaWaits(query, member, span)),
   ];
 }
 
 /** For a replica that has to keep up with the log, a slow disk is a cause even if no change is in progress. */
-function replicaWaits(asked: Asked, member: Member, span: Span): Cause[] {
-  const waits = diskWaits(asked, member, span);
-  const disk = diskTroubles(asked, member.store, span, SLOW_DISK);
+function replicaWaits(query: Query, member: ReplicaRef, span: Interval): Cause[] {
+  const waits = diskWaits(query, member, span);
+  const disk = diskFaults(query, member.store, span, SLOW_DISK);
   const [first] = disk;
   if (waits.length > 0 || first === undefined) return waits;
   const sentence = t(

@@ -9,24 +9,24 @@ import {
   isOf,
   last,
   latest,
-  type Asked,
-  type Member,
-  type Span,
+  type Query,
+  type ReplicaRef,
+  type Interval,
 } from '../../../topics/journal/search.ts';
 import { nodeName, nodeNames } from '../../../state/format.ts';
 import { catchingUp, lastIndexAt } from './catching-up.ts';
 import { cause, type Cause } from '../answer/cause.ts';
 import {
-  diskTroubles,
+  diskFaults,
   FULL_DISK,
-  silence,
+  whySilent,
   SLOW_DISK,
-  type Awaited,
-  type Waiting,
+  type MessageFilter,
+  type WaitSpan,
 } from './obstacles.ts';
-import { forceOrder, stageCause, type Stage } from './recovery.ts';
+import { forceOrder, stageCause, type StageRecord } from './recovery.ts';
 import { regionAt, stateAt } from '../../../topics/raft/past-state.ts';
-import { ruleAlone } from '../../../topics/rules/decisions.ts';
+import { ruleStatus } from '../../../topics/rules/decisions.ts';
 
 /**
  * The response that a store needs from a majority: the log up to an index, answers to its Raft messages, confirmations of
@@ -37,7 +37,7 @@ type Logged = Readonly<Record<'index', number>>;
 
 /** Returns a predicate that matches the requests and responses for `need`, such as a Region's vote messages. */
 export const messagesFor =
-  (region: RegionId, need: Need): Awaited =>
+  (region: RegionId, need: Need): MessageFilter =>
   ({ event: { message } }) => {
     if (need === 'confirmations') return message.type.startsWith('check-leader');
     if (message.type !== 'raft' || message.regionId !== region || message.extra !== undefined)
@@ -48,48 +48,58 @@ export const messagesFor =
   };
 
 /** Infers from a store's records what it was waiting for at the end of `span`. */
-function needOf(asked: Asked, member: Member, span: Span): Need {
+function needOf(query: Query, member: ReplicaRef, span: Interval): Need {
   const isOurs = isOf(member);
   const before = Math.max(span.from, span.to - 1);
-  if (stateAt(asked, member, before).state === 'candidate') return 'votes';
+  if (stateAt(query, member, before).state === 'candidate') return 'votes';
   const instant = { from: span.to, to: span.to };
-  if (during(asked, 'raft/read-index-confirmed', instant, isOurs).length > 0) return 'answers';
-  const committed = last(asked, 'raft/committed', span.to, isOurs);
+  if (during(query, 'raft/read-index-confirmed', instant, isOurs).length > 0) return 'answers';
+  const committed = last(query, 'raft/committed', span.to, isOurs);
   if (committed?.at === span.to && span.from < span.to) return { index: committed.event.index };
-  const index = lastIndexAt(asked, member, span.to);
+  const index = lastIndexAt(query, member, span.to);
   return index > (committed?.event.index ?? Infinity) ? { index } : 'answers';
 }
 
-type Needing = Waiting & { readonly need: Need };
+type MajorityWait = WaitSpan & { readonly need: Need };
 
 /**
  * Finds the faults that delayed one voter's response. If the voter acknowledged the awaited entry, faults that began
  * after the acknowledgment are ignored.
  */
-function keptBy(asked: Asked, member: Member, peer: Peer, span: Needing): Troubled {
+function voterDelays(
+  query: Query,
+  member: ReplicaRef,
+  peer: Peer,
+  span: MajorityWait,
+): DelayedVoter {
   const { store, region } = member;
   const { need } = span;
   const other = storeNode(peer.storeId);
   const isEntry = typeof need === 'object';
-  const given = isEntry ? acknowledgment(asked, member, peer, { ...span, ...need }) : undefined;
-  const to = given?.at ?? span.to;
+  const ack = isEntry ? acknowledgment(query, member, peer, { ...span, ...need }) : undefined;
+  const to = ack?.at ?? span.to;
   const voter = { peer, isAwaited: to === span.to };
   if (to <= span.from && span.from < span.to) return { ...voter, causes: [] };
   const wait = { ...span, to, awaited: messagesFor(region, need) };
-  const disk = need === 'confirmations' ? [] : diskTroubles(asked, other, wait, SLOW_DISK);
+  const disk = need === 'confirmations' ? [] : diskFaults(query, other, wait, SLOW_DISK);
   // A leader counts itself as having answered a heartbeat, so its own slow disk cannot delay that majority.
   if (other === store) return { ...voter, causes: need === 'answers' ? [] : disk };
-  const silent = silence(asked, store, other, wait);
-  const behind = isEntry ? catchingUp(asked, member, { store: other, peer: peer.id }, wait) : [];
+  const silent = whySilent(query, store, other, wait);
+  const behind = isEntry ? catchingUp(query, member, { store: other, peer: peer.id }, wait) : [];
   return { ...voter, causes: [...behind, ...silent, ...disk] };
 }
 
 /** Finds the record in `span` where a leader learned that `peer` had the entry on disk. `peer` may be the leader. */
-export function acknowledgment(asked: Asked, leader: Member, peer: Peer, span: Span & Logged) {
+export function acknowledgment(
+  query: Query,
+  leader: ReplicaRef,
+  peer: Peer,
+  span: Interval & Logged,
+) {
   const isOurs = isOf(leader);
   return storeNode(peer.storeId) === leader.store
-    ? during(asked, 'raft/persisted', span, isOurs).find(({ event }) => event.index >= span.index)
-    : during(asked, 'raft/progress-changed', span, isOurs).find(
+    ? during(query, 'raft/persisted', span, isOurs).find(({ event }) => event.index >= span.index)
+    : during(query, 'raft/progress-changed', span, isOurs).find(
         ({ event }) => event.peer === peer.id && event.matched >= span.index,
       );
 }
@@ -99,32 +109,32 @@ export function acknowledgment(asked: Asked, leader: Member, peer: Peer, span: S
  * a majority was reachable. Pass `need` if it is known, because the default is only inferred from the records.
  */
 export function noMajority(
-  asked: Asked,
-  member: Member,
-  span: Waiting,
-  need: Need = needOf(asked, member, span),
+  query: Query,
+  member: ReplicaRef,
+  span: WaitSpan,
+  need: Need = needOf(query, member, span),
 ): Cause[] {
   const { store } = member;
-  const peers = regionAt(asked, member, span.to)?.peers ?? [];
-  const order = forceOrder(asked, member, span.to);
-  if (order !== null) return noSurvivors(asked, member, order, span);
-  const troublesFrom = (from: Micros): Troubled[] =>
-    peers.map((peer) => keptBy(asked, member, peer, { whole: span, ...span, from, need }));
-  const troubled = troublesFrom(span.from);
+  const peers = regionAt(query, member, span.to)?.peers ?? [];
+  const order = forceOrder(query, member, span.to);
+  if (order !== null) return noSurvivors(query, member, order, span);
+  const delaysFrom = (from: Micros): DelayedVoter[] =>
+    peers.map((peer) => voterDelays(query, member, peer, { whole: span, ...span, from, need }));
+  const delayed = delaysFrom(span.from);
   // First blame the voters that the store was still waiting for at the end of `span`. A slow voter that answered
   // earlier is blamed only if they are too few to block a majority.
-  const awaited = blocking(troubled, (_, voter) => voter.isAwaited);
-  const kept = awaited.length > 0 ? awaited : blocking(troubled, () => true);
+  const awaited = blocking(delayed, (_, voter) => voter.isAwaited);
+  const blockers = awaited.length > 0 ? awaited : blocking(delayed, () => true);
   // One fault may have been enough to block the majority from the start of the wait into its second half. In that case,
   // the lesser faults are not blamed.
-  const late = kept.length === 0 ? [] : troublesFrom(Math.floor((span.from + span.to) / 2));
+  const late = blockers.length === 0 ? [] : delaysFrom(Math.floor((span.from + span.to) / 2));
   const isEnough = ({ record }: Cause): boolean =>
     record.at <= span.from && blocking(late, (each) => each.record === record).length > 0;
-  const all = kept.flatMap((each) => each.causes);
+  const all = blockers.flatMap((each) => each.causes);
   const causes = all.some(isEnough) ? all.filter(isEnough) : all;
   const record = latest(causes.map((each) => each.record));
   if (record === null) return [];
-  const blamed = kept.filter((each) => each.causes.some((one) => causes.includes(one)));
+  const blamed = blockers.filter((each) => each.causes.some((one) => causes.includes(one)));
   const others = othersIn(blamed, store);
   const isOwnToo = others.length > 0 && others.length < blamed.length;
   const sentence = t(
@@ -133,9 +143,9 @@ export function noMajority(
   );
   const rule = typeof need === 'object' ? 'raft/commit-quorum' : MAJORITY_RULES[need];
   // `record` belongs to a fault, which may be old. Look up the rule as it was at the end of the wait instead.
-  const end = latest([record, last(asked, 'network/sent', span.to)]);
+  const end = latest([record, last(query, 'network/sent', span.to)]);
   const heading = t('{store} had to wait for a majority.', { store: nodeName(store) });
-  const decision = rule === null ? null : ruleAlone(asked, rule, end);
+  const decision = rule === null ? null : ruleStatus(query, rule, end);
   return [
     {
       ...cause(['no-majority', store, ...others], record, sentence, () => causes),
@@ -155,27 +165,27 @@ const MAJORITY_RULES = {
   answers: null,
 } as const;
 
-interface Troubled {
+interface DelayedVoter {
   readonly peer: Peer;
   readonly isAwaited: boolean;
   readonly causes: readonly Cause[];
 }
 
-const othersIn = (kept: readonly { peer: Peer }[], store: NodeId): NodeId[] =>
-  kept.map(({ peer }) => storeNode(peer.storeId)).filter((other) => other !== store);
+const othersIn = (blockers: readonly { peer: Peer }[], store: NodeId): NodeId[] =>
+  blockers.map(({ peer }) => storeNode(peer.storeId)).filter((other) => other !== store);
 
 /**
  * Returns the voters affected by a fault, if the remaining voters are not a majority. In a joint configuration, the old
  * and the new voters are checked separately.
  */
 function blocking(
-  troubled: readonly Troubled[],
-  counts: (cause: Cause, voter: Troubled) => boolean,
-): Troubled[] {
+  delayed: readonly DelayedVoter[],
+  counts: (cause: Cause, voter: DelayedVoter) => boolean,
+): DelayedVoter[] {
   const sides = (['IncomingVoter', 'DemotingVoter'] as const).flatMap((side) => {
-    const voters = troubled.filter(({ peer: { role } }) => role === 'Voter' || role === side);
-    const kept = voters.filter((voter) => voter.causes.some((each) => counts(each, voter)));
-    return 2 * (voters.length - kept.length) > voters.length ? [] : kept;
+    const voters = delayed.filter(({ peer: { role } }) => role === 'Voter' || role === side);
+    const blockers = voters.filter((voter) => voter.causes.some((each) => counts(each, voter)));
+    return 2 * (voters.length - blockers.length) > voters.length ? [] : blockers;
   });
   return [...new Set(sides)];
 }
@@ -184,23 +194,28 @@ function blocking(
  * Explains the wait of a leader that an unsafe recovery appointed. Instead of a majority, such a leader needs every
  * voter that is not listed as failed.
  */
-function noSurvivors(asked: Asked, member: Member, order: Stage, span: Span): Cause[] {
+function noSurvivors(
+  query: Query,
+  member: ReplicaRef,
+  order: StageRecord,
+  span: Interval,
+): Cause[] {
   const { store } = member;
-  const kept = (regionAt(asked, member, span.to)?.peers ?? []).flatMap((peer) => {
+  const blockers = (regionAt(query, member, span.to)?.peers ?? []).flatMap((peer) => {
     const other = storeNode(peer.storeId);
     if (order.event.failed.includes(peer.storeId) || (peer.role === 'Learner' && other !== store))
       return [];
-    const silent = other === store ? [] : silence(asked, store, other, span);
-    const causes = [...silent, ...diskTroubles(asked, other, span, [...SLOW_DISK, ...FULL_DISK])];
+    const silent = other === store ? [] : whySilent(query, store, other, span);
+    const causes = [...silent, ...diskFaults(query, other, span, [...SLOW_DISK, ...FULL_DISK])];
     return causes.length === 0 ? [] : [{ peer, causes }];
   });
-  if (kept.length === 0) return [];
-  const others = othersIn(kept, store);
+  if (blockers.length === 0) return [];
+  const others = othersIn(blockers, store);
   const sentence = t(
     '{count, plural, =0 {{store} had to wait for its own disk during the unsafe recovery.} other {{store} needed every surviving voter for the unsafe recovery, and had to wait for {others}.}}',
     { count: others.length, store: nodeName(store), others: nodeNames(others) },
   );
-  const causes = [...kept.flatMap((each) => each.causes), stageCause(asked, order)];
+  const causes = [...blockers.flatMap((each) => each.causes), stageCause(query, order)];
   return [cause(['no-majority', store, ...others], order, sentence, () => causes)];
 }
 

@@ -9,7 +9,7 @@ import type { LostEntry } from '../../../state/clients.ts';
 import { nodeName, nodeNames, shown } from '../../../state/format.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
 import { stageWords } from '../../../topics/recovery/recovery-words.ts';
-import { cause, outcome, type Cause, claiming } from '../answer/cause.ts';
+import { cause, effectCause, type Cause, withClaims } from '../answer/cause.ts';
 import { commandBehind, outages } from './obstacles.ts';
 import {
   during,
@@ -17,79 +17,83 @@ import {
   instantAt,
   isOf,
   last,
-  type Asked,
+  type Query,
   type Limit,
-  type Member,
+  type ReplicaRef,
   type RecordOf,
 } from '../../../topics/journal/search.ts';
-import { led } from '../answer/claims.ts';
+import { ledClaim } from '../answer/claims.ts';
 
-export type Stage = RecordOf<'pd/recovery-stage'>;
+export type StageRecord = RecordOf<'pd/recovery-stage'>;
 
 /** Returns the stage that was in progress, the command that began the recovery, and why the failed stores were down. */
-export function whyRecovering(asked: Asked, before: JournalRecord): Cause[] {
-  const stage = last(asked, 'pd/recovery-stage', before.at, ({ n }) => n <= before.n);
+export function whyRecovering(query: Query, before: JournalRecord): Cause[] {
+  const stage = last(query, 'pd/recovery-stage', before.at, ({ n }) => n <= before.n);
   if (stage === null) return [];
-  return stage === before ? whyBegun(asked, stage) : [stageCause(asked, stage)];
+  return stage === before ? whyBegun(query, stage) : [stageCause(query, stage)];
 }
 
 /** The first stage of the most recent recovery at that time. */
-export const firstStage = (asked: Asked, at: Micros): Stage | null =>
-  last(asked, 'pd/recovery-stage', at, having({ stage: 'CollectReport' }));
+export const firstStage = (query: Query, at: Micros): StageRecord | null =>
+  last(query, 'pd/recovery-stage', at, having({ stage: 'CollectReport' }));
 
-function whyBegun(asked: Asked, stage: Stage): Cause[] {
-  const first = firstStage(asked, stage.at);
+function whyBegun(query: Query, stage: StageRecord): Cause[] {
+  const first = firstStage(query, stage.at);
   if (first === null) return [];
   const failed = first.event.failed.flatMap((id) =>
-    outages(asked, storeNode(id), instantAt(first.at)),
+    outages(query, storeNode(id), instantAt(first.at)),
   );
-  return [...commandBehind(asked, first), ...failed];
+  return [...commandBehind(query, first), ...failed];
 }
 
 /** Turns a stage into a cause, with the command behind it. */
-export const stageCause = (asked: Asked, stage: Stage): Cause =>
-  cause('recovery-stage', stage, asSentence(stageWords(stage.event)), () => whyBegun(asked, stage));
+export const stageCause = (query: Query, stage: StageRecord): Cause =>
+  cause('recovery-stage', stage, asSentence(stageWords(stage.event)), () => whyBegun(query, stage));
 
-export function forcedLeadership(asked: Asked, forced: RecordOf<'raftstore/leader-forced'>): Cause {
+export function forcedLeadership(query: Query, forced: RecordOf<'raftstore/leader-forced'>): Cause {
   const { region, failed } = forced.event;
   const sentence = t(
     '{store} forced its leadership of Region {region} without {failed}, for an unsafe recovery.',
     { store: nodeName(forced.id.node), region, failed: nodeNames(failed.map(storeNode)) },
   );
-  return claiming(
-    cause('elected', forced, sentence, () => whyRecovering(asked, forced)),
-    led({ store: forced.id.node, region }, forced.at),
+  return withClaims(
+    cause('elected', forced, sentence, () => whyRecovering(query, forced)),
+    ledClaim({ store: forced.id.node, region }, forced.at),
   );
 }
 
 /** Explains a forced leadership that ended on this store at exactly this instant, or returns null. */
-export function forceEndedAt(asked: Asked, member: Member, at: Micros): Cause | null {
-  const ended = last(asked, 'raftstore/force-ended', at, isOf(member));
+export function forceEndedAt(query: Query, member: ReplicaRef, at: Micros): Cause | null {
+  const ended = last(query, 'raftstore/force-ended', at, isOf(member));
   if (ended?.at !== at) return null;
   const sentence = t(
     '{why, select, done {{store} ended its forced leadership, because the unsafe recovery had moved on.} deposed {{store} lost the leadership that the unsafe recovery had forced.} refused {{store} gave up the election that the unsafe recovery had ordered.} other {{store} ended its forced leadership, because the unsafe recovery had sent it no plan for too long.}}',
     { why: ended.event.why, store: nodeName(member.store) },
   );
-  return cause('stepped-down', ended, sentence, () => whyRecovering(asked, ended));
+  return cause('stepped-down', ended, sentence, () => whyRecovering(query, ended));
 }
 
 /** The stage in which PD told this store to force its leadership, if that order was still in effect at `at`. */
-export function forceOrder(asked: Asked, { store, region }: Member, at: Micros): Stage | null {
-  const order = last(asked, 'pd/recovery-stage', at, ({ event }) =>
+export function forceOrder(
+  query: Query,
+  { store, region }: ReplicaRef,
+  at: Micros,
+): StageRecord | null {
+  const order = last(query, 'pd/recovery-stage', at, ({ event }) =>
     event.plans.some((plan) => storeNode(plan.store) === store && plan.force?.includes(region)),
   );
   if (order === null) return null;
   const since = { from: order.at, to: at };
   const ends = [
-    ...during(asked, 'raftstore/force-ended', since, isOf({ store, region })),
-    ...during(asked, 'node/booted', since, having({ node: store })),
+    ...during(query, 'raftstore/force-ended', since, isOf({ store, region })),
+    ...during(query, 'node/booted', since, having({ node: store })),
   ];
   return ends.length === 0 ? order : null;
 }
 
 /** The newest stage before that record whose plans change the Region. */
-export const lastPlanFor = (asked: Asked, region: RegionId, limit: Limit): Stage | null =>
-  last(asked, 'pd/recovery-stage', limit, ({ event }) =>
+export const lastPlanFor = (query: Query, region: RegionId, limit: Limit): StageRecord | null =>
+  last(query, 'pd/recovery-stage', limit, ({ event }) =>
     event.plans.some(({ force = [], demote = [], bury = [], create = [], salvage = [] }) => {
       const made = [...create, ...salvage.flatMap(({ regions }) => regions)];
       return [...force, ...demote, ...bury, ...made.map(({ id }) => id)].includes(region);
@@ -98,29 +102,29 @@ export const lastPlanFor = (asked: Asked, region: RegionId, limit: Limit): Stage
 
 /** `did` describes the entry's effect on the key, if the question is about a key. */
 export function whyLost(
-  asked: Asked,
+  query: Query,
   loss: LostEntry,
   did: { readonly does: 'write' | 'lock'; readonly key: Bytes } | null,
 ): Cause[] {
   const { region, index, at } = loss;
-  const stage = last(asked, 'pd/recovery-stage', at);
+  const stage = last(query, 'pd/recovery-stage', at);
   if (stage === null) return [];
   const effect = t(
     'an unsafe recovery lost entry {index} of Region {region}, which {does, select, write {wrote {key}} lock {locked {key}} other {had been committed}}, because no surviving replica had it',
     { index, region, does: did?.does ?? 'commit', key: shown(did?.key ?? '') },
   );
-  const because = (): Cause[] => [...deletedCopy(asked, loss, stage), ...whyBegun(asked, stage)];
-  return [outcome(['lost-entry', region, index], stage, effect, because)];
+  const because = (): Cause[] => [...deletedCopy(query, loss, stage), ...whyBegun(query, stage)];
+  return [effectCause(['lost-entry', region, index], stage, effect, because)];
 }
 
 /** Finds a survivor that had applied the entry and later deleted its replica. */
-function deletedCopy(asked: Asked, { region, index }: LostEntry, stage: Stage): Cause[] {
+function deletedCopy(query: Query, { region, index }: LostEntry, stage: StageRecord): Cause[] {
   const failed = stage.event.failed.map(storeNode);
-  const deleted = last(asked, 'raftstore/peer-destroyed', stage, (record) => {
+  const deleted = last(query, 'raftstore/peer-destroyed', stage, (record) => {
     const { id, event } = record;
     if (event.region !== region || event.reason === 'merged' || failed.includes(id.node))
       return false;
-    const applied = last(asked, 'raftstore/applied', record, isOf({ store: id.node, region }));
+    const applied = last(query, 'raftstore/applied', record, isOf({ store: id.node, region }));
     return (applied?.event.index ?? 0) >= index;
   });
   if (deleted === null) return [];
@@ -133,9 +137,9 @@ function deletedCopy(asked: Asked, { region, index }: LostEntry, stage: Stage): 
 }
 
 /** Returns no causes unless a recovery lost an entry at this index. */
-export function whyEntryLost(asked: Asked, region: RegionId, index: number): Cause[] {
-  const loss = asked.world.recovery.losses.findLast(({ entries }) =>
+export function whyEntryLost(query: Query, region: RegionId, index: number): Cause[] {
+  const loss = query.world.recovery.losses.findLast(({ entries }) =>
     entries.some((entry) => entry.region.id === region && entry.index === index),
   );
-  return loss === undefined ? [] : whyLost(asked, { region, index, at: loss.at }, null);
+  return loss === undefined ? [] : whyLost(query, { region, index, at: loss.at }, null);
 }

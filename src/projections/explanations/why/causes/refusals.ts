@@ -8,53 +8,53 @@ import { regionErrorWords } from '../../../topics/clients/region-error-words.ts'
 import {
   having,
   last,
-  type Asked,
-  type Member,
+  type Query,
+  type ReplicaRef,
   type RecordOf,
 } from '../../../topics/journal/search.ts';
 import { counted, nodeName } from '../../../state/format.ts';
 import type { TraceSpan } from '../../../topics/trace/trace.ts';
-import { cause, claiming, withDecision, type Cause } from '../answer/cause.ts';
-import { fullQueue, latchLine, whyDropped } from './crowds.ts';
+import { cause, withClaims, withDecision, type Cause } from '../answer/cause.ts';
+import { fullQueue, latchQueue, whyDropped } from './queueing.ts';
 import { regionWaits } from './disk-waits.ts';
-import { lastElection, vacancy } from './elections.ts';
+import { lastElection, whyLeaderless } from './elections.ts';
 import { noMajority } from './majority.ts';
 import { whyChanged } from './scheduling.ts';
-import { cuts, diskTroubles, FULL_DISK } from './obstacles.ts';
+import { cuts, diskFaults, FULL_DISK } from './obstacles.ts';
 import { whyRecovering } from './recovery.ts';
-import { handled, requestsOf } from './requests.ts';
+import { handlingRecords, requestsOf } from './requests.ts';
 import { staleRoute } from './routes.ts';
 import { isLeading } from '../../../topics/cluster/replica-state.ts';
-import { was } from '../answer/claims.ts';
+import { wasClaim } from '../answer/claims.ts';
 import { transferAt } from './transfers.ts';
 import { whyStarting } from './starting.ts';
 import { whyBehind } from './catching-up.ts';
 import { refusalFacts, type RefusalFacts } from '../../../topics/trace/refusal-facts.ts';
-import { ruleAlone } from '../../../topics/rules/decisions.ts';
-import { callSent, fateOf, type Sent } from '../../../topics/journal/calls.ts';
+import { ruleStatus } from '../../../topics/rules/decisions.ts';
+import { callSent, deliveryOf, type SendRecord } from '../../../topics/journal/calls.ts';
 
-type Refused = RecordOf<'raftstore/request-refused'>;
+type RefusalRecord = RecordOf<'raftstore/request-refused'>;
 
-const requestFor = (asked: Asked, refused: Refused): Sent | null =>
-  callSent(asked, refused.event.client, refused.event.request, refused);
+const requestFor = (query: Query, refused: RefusalRecord): SendRecord | null =>
+  callSent(query, refused.event.client, refused.event.request, refused);
 
-const factsOf = (asked: Asked, refused: Refused): RefusalFacts =>
-  refusalFacts(asked, refused, requestFor(asked, refused));
+const factsOf = (query: Query, refused: RefusalRecord): RefusalFacts =>
+  refusalFacts(query, refused, requestFor(query, refused));
 
-function isReplicaRead(asked: Asked, refused: Refused): boolean {
-  const message = requestFor(asked, refused)?.event.message;
+function isReplicaRead(query: Query, refused: RefusalRecord): boolean {
+  const message = requestFor(query, refused)?.event.message;
   return message !== undefined && 'context' in message && message.context.read === 'replica';
 }
 
 /** Explains the rejections of these calls, with one cause for each combination of store and reason. */
-export function refusals(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
-  const all = handled(asked, calls, 'raftstore/request-refused');
+export function refusalCauses(query: Query, calls: readonly TraceSpan[]): Cause[] {
+  const all = handlingRecords(query, calls, 'raftstore/request-refused');
   const keys = all.map(
-    (each) => `${each.id.node} ${factsOf(asked, each).hidden ?? each.event.error.type}`,
+    (each) => `${each.id.node} ${factsOf(query, each).hidden ?? each.event.error.type}`,
   );
   return [...new Set(keys)].map((key) =>
-    refusal(
-      asked,
+    refusalCause(
+      query,
       all.filter((_, i) => keys[i] === key),
     ),
   );
@@ -64,8 +64,8 @@ export function refusals(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
  * Explains the last Region lookup among these calls, in one special case: a store that was still starting answered
  * RegionNotFound, so the client dropped the Region from its cache. Otherwise the result is empty.
  */
-export function lostRoute(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
-  const lookup = requestsOf(asked, calls)
+export function lostRoute(query: Query, calls: readonly TraceSpan[]): Cause[] {
+  const lookup = requestsOf(query, calls)
     .flatMap((sent) => {
       const { message } = sent.event;
       const call = message.type === 'pd-request' ? message.call : null;
@@ -76,7 +76,7 @@ export function lostRoute(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
   const { sent, key } = lookup;
   const client = sent.id.node;
   const cached = last(
-    asked,
+    query,
     'client/region-cached',
     sent,
     ({ id, event }) => id.node === client && regionHolds(event.region, key),
@@ -84,29 +84,29 @@ export function lostRoute(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
   if (cached === null) return [];
   const region = cached.event.region.id;
   const dropped = last(
-    asked,
+    query,
     'client/region-invalidated',
     sent,
     having({ regionId: region }, client),
   );
   if (dropped?.event.reason !== 'RegionNotFound' || dropped.n < cached.n) return [];
   const refused = last(
-    asked,
+    query,
     'raftstore/request-refused',
     dropped,
     ({ event }) =>
       event.client === client && event.region === region && event.error.type === 'RegionNotFound',
   );
-  const facts = refused && factsOf(asked, refused);
+  const facts = refused && factsOf(query, refused);
   if (facts?.hidden !== 'starting') return [];
   const sentence = t(
     '{client} dropped Region {region} from its cache, because {store} was still starting and answered RegionNotFound.',
     { client: nodeName(client), region, store: nodeName(facts.was.store) },
   );
-  return [claiming(cause('fact', dropped, sentence), was(facts.was))];
+  return [withClaims(cause('fact', dropped, sentence), wasClaim(facts.was))];
 }
 
-function reasonWords(asked: Asked, refused: Refused, hidden: RefusalFacts['hidden']): string {
+function reasonWords(query: Query, refused: RefusalRecord, hidden: RefusalFacts['hidden']): string {
   const { error } = refused.event;
   if (hidden === 'lagging') return t('it had not caught up with a change of the Region');
   if (hidden === 'crowded') return t('its queue was full (ServerIsBusy)');
@@ -123,69 +123,67 @@ function reasonWords(asked: Asked, refused: Refused, hidden: RefusalFacts['hidde
     return regionErrorWords(error);
   if (error.type === 'RegionNotFound') return t('it had no replica of the Region');
   if (error.type !== 'NotLeader') return callErrorWords({ type: 'refused', error: error.type });
-  return isReplicaRead(asked, refused) ? t('it knew no leader to ask') : t('it was not the leader');
+  return isReplicaRead(query, refused) ? t('it knew no leader to ask') : t('it was not the leader');
 }
 
 /** Combines one store's rejections of the same kind into a single cause. `alike` must not be empty. */
-export function refusal(asked: Asked, alike: readonly Refused[]): Cause {
+export function refusalCause(query: Query, alike: readonly RefusalRecord[]): Cause {
   const first = alike[0]!;
   const final = alike.at(-1)!;
   const { error, region } = first.event;
   const store = first.id.node;
   const member = { store, region };
-  const { was: past, hidden } = factsOf(asked, first);
+  const { was: past, hidden } = factsOf(query, first);
   const { state } = past;
-  const reason = reasonWords(asked, first, hidden);
+  const reason = reasonWords(query, first, hidden);
   const sentence = t(
     '{store} rejected the request{count, plural, =1 {} =2 { twice} other { {number} times}}: {reason}.',
     { store: nodeName(store), count: alike.length, number: counted(alike.length), reason },
   );
   const because = (): Cause[] => {
     const instant = { from: final.at, to: final.at };
-    const sent = requestFor(asked, first);
+    const sent = requestFor(query, first);
 
-    if (hidden === 'crowded') return fullQueue(asked, first);
-    if (hidden === 'expired') return whyDropped(asked, first);
-    if (hidden === 'starting') return whyStarting(asked, store, final.at);
-    if (hidden === 'transferring') return transferAt(asked, member, final);
-    if (hidden === 'unready') return noMajority(asked, member, instant);
-    const leader = lastElection(asked, region, final)?.id.node ?? null;
-    const behind = (): Cause[] => whyBehind(asked, member, leader, final.at);
+    if (hidden === 'crowded') return fullQueue(query, first);
+    if (hidden === 'expired') return whyDropped(query, first);
+    if (hidden === 'starting') return whyStarting(query, store, final.at);
+    if (hidden === 'transferring') return transferAt(query, member, final);
+    if (hidden === 'unready') return noMajority(query, member, instant);
+    const leader = lastElection(query, region, final)?.id.node ?? null;
+    const behind = (): Cause[] => whyBehind(query, member, leader, final.at);
     if (hidden === 'lagging') return behind();
     switch (error.type) {
       case 'DiskFull':
-        return error.storeIds.flatMap((id) =>
-          diskTroubles(asked, storeNode(id), instant, FULL_DISK),
-        );
+        return error.storeIds.flatMap((id) => diskFaults(query, storeNode(id), instant, FULL_DISK));
       case 'EpochNotMatch':
       case 'KeyNotInRegion':
       case 'RegionNotFound':
       case 'MismatchPeerId':
-        return [...whyChanged(asked, region, first), ...staleRoute(asked, region, final)];
+        return [...whyChanged(query, region, first), ...staleRoute(query, region, final)];
       case 'ProposalInMergingMode':
         return [
-          ...whyChanged(asked, region, first),
-          ...regionWaits(asked, region, { from: first.at, to: final.at }),
+          ...whyChanged(query, region, first),
+          ...regionWaits(query, region, { from: first.at, to: final.at }),
         ];
       case 'RecoveryInProgress':
-        return [...noMajority(asked, member, instant), ...whyRecovering(asked, final)];
+        return [...noMajority(query, member, instant), ...whyRecovering(query, final)];
       case 'NotLeader':
       case 'StaleCommand':
         return [
-          ...(isLeading(state) ? noMajority(asked, member, instant) : []),
-          ...[first, final].flatMap((each) => whyNotLeader(asked, member, each)),
+          ...(isLeading(state) ? noMajority(query, member, instant) : []),
+          ...[first, final].flatMap((each) => whyNotLeader(query, member, each)),
         ];
       case 'ServerIsBusy':
       case 'ReadIndexNotReady':
       case 'RegionNotInitialized':
         if (!isLeading(state)) return behind();
         return [
-          ...noMajority(asked, member, instant),
-          ...regionWaits(asked, region, instant),
-          ...latchLine(
-            asked,
+          ...noMajority(query, member, instant),
+          ...regionWaits(query, region, instant),
+          ...latchQueue(
+            query,
             sent,
-            hidden === 'latched' && sent ? fateOf(asked, sent, first.at) : first,
+            hidden === 'latched' && sent ? deliveryOf(query, sent, first.at) : first,
           ),
         ];
       default:
@@ -193,22 +191,26 @@ export function refusal(asked: Asked, alike: readonly Refused[]): Cause {
     }
   };
   const refused = cause(['refused', alike.length], first, sentence, because);
-  return claiming(
+  return withClaims(
     hidden === 'expired' || hidden === 'latched'
-      ? { ...refused, decision: ruleAlone(asked, 'raftstore/deadline-exceeded', first) }
-      : withDecision(asked, refused),
-    was(past),
+      ? { ...refused, decision: ruleStatus(query, 'raftstore/deadline-exceeded', first) }
+      : withDecision(query, refused),
+    wasClaim(past),
   );
 }
 
-function whyNotLeader(asked: Asked, { store, region }: Member, refused: Refused): Cause[] {
+function whyNotLeader(
+  query: Query,
+  { store, region }: ReplicaRef,
+  refused: RefusalRecord,
+): Cause[] {
   const { at } = refused;
-  const won = lastElection(asked, region, at);
+  const won = lastElection(query, region, at);
   const leader = won?.id.node ?? store;
   // A store that is cut off from the leader cannot redirect the client to it, so the cut is also a cause.
   const cut =
-    leader === store ? [] : cuts(asked, { from: leader, to: store }, { from: at, to: at });
+    leader === store ? [] : cuts(query, { from: leader, to: store }, { from: at, to: at });
   // A follower can serve a replica read if it can reach the leader. So blame only the cut, and not the election.
-  if (cut.length > 0 && isReplicaRead(asked, refused)) return cut;
-  return [...vacancy(asked, region, at), ...cut];
+  if (cut.length > 0 && isReplicaRead(query, refused)) return cut;
+  return [...whyLeaderless(query, region, at), ...cut];
 }

@@ -9,34 +9,39 @@ import {
   last,
   lastCommand,
   type Limit,
-  type Asked,
+  type Query,
   type RecordOf,
 } from '../../../topics/journal/search.ts';
-import { callId, callSent, routeOf, type Sent } from '../../../topics/journal/calls.ts';
-import { originOf } from '../../../topics/trace/path.ts';
+import { callId, callSent, routeOf, type SendRecord } from '../../../topics/journal/calls.ts';
+import { originOf } from '../../../topics/trace/critical-path.ts';
 import type { TraceSpan } from '../../../topics/trace/trace.ts';
 import type { Cause } from '../answer/cause.ts';
 import { commandCause } from './obstacles.ts';
 
 /** The message with which each call began. */
-export const requestsOf = ({ records }: Asked, calls: readonly TraceSpan[]): Sent[] =>
-  calls.flatMap(({ n }) => (records.numbered(n) as Sent | null) ?? []);
+export const requestsOf = ({ records }: Query, calls: readonly TraceSpan[]): SendRecord[] =>
+  calls.flatMap(({ n }) => (records.numbered(n) as SendRecord | null) ?? []);
 
 /** Returns a predicate that matches the requests and responses of these calls. */
-export function ofCalls(asked: Asked, calls: readonly TraceSpan[]): (message: Sent) => boolean {
-  const ids = requestsOf(asked, calls).map(callId);
+export function ofCalls(
+  query: Query,
+  calls: readonly TraceSpan[],
+): (message: SendRecord) => boolean {
+  const ids = requestsOf(query, calls).map(callId);
   return (message) => ids.includes(callId(message));
 }
 
 /** Finds the records of the given type that stores emitted while handling these calls. */
-export const handled = <Type extends `raftstore/${'proposed' | 'read-served' | 'request-refused'}`>(
-  asked: Asked,
+export const handlingRecords = <
+  Type extends `raftstore/${'proposed' | 'read-served' | 'request-refused'}`,
+>(
+  query: Query,
   calls: readonly TraceSpan[],
   type: Type,
 ): RecordOf<Type>[] =>
   calls.flatMap((call) => {
-    const [sent] = requestsOf(asked, [call]);
-    return during(asked, type, call, (record) => {
+    const [sent] = requestsOf(query, [call]);
+    return during(query, type, call, (record) => {
       const { client, request } = record.event as RecordOf<'raftstore/proposed'>['event'];
       return client === sent?.event.from && request === callId(sent);
     });
@@ -44,30 +49,30 @@ export const handled = <Type extends `raftstore/${'proposed' | 'read-served' | '
 
 /** Finds the command that started an operation. For an operation of a workload, that is the `load` command. */
 export function requestOf(
-  asked: Asked,
+  query: Query,
   op: number | null,
-  before: Limit = asked.world.at,
+  before: Limit = query.world.at,
 ): Cause[] {
   const started =
-    op === null ? null : last(asked, 'client/op-started', before, ({ event }) => event.op === op);
+    op === null ? null : last(query, 'client/op-started', before, ({ event }) => event.op === op);
   if (started === null) return [];
   const client = started.id.node;
   return commandCause(
     isLoadOp(started.event.op)
-      ? lastCommand(asked, started, (each) => each.type === 'load' && each.client === client)
-      : last(asked, 'command/given', started.at, ({ event }) => event.op === op),
+      ? lastCommand(query, started, (each) => each.type === 'load' && each.client === client)
+      : last(query, 'command/given', started.at, ({ event }) => event.op === op),
   );
 }
 
 export function operationOfCall(
-  asked: Asked,
+  query: Query,
   client: NodeId,
   call: number,
   before: JournalRecord,
 ): number | null {
-  const sent = callSent(asked, client, call, before);
+  const sent = callSent(query, client, call, before);
   if (sent === null || isRoutineCall(call)) return null;
-  const named = isPdNode(sent.event.to) ? originOf(asked, sent).at(-1) : routeOf(asked, sent);
+  const named = isPdNode(sent.event.to) ? originOf(query, sent).at(-1) : routeOf(query, sent);
   // If this call's operation began just as another one ended, the trace leads to the end of that other operation. Its
   // number would be the wrong one.
   return named && 'op' in named.event && named.event.type !== 'client/op-ended'
@@ -76,8 +81,8 @@ export function operationOfCall(
 }
 
 /** The operation that a message from or to a client belongs to. */
-export function operationOfMessage(asked: Asked, sent: Sent): number | null {
-  const client = [sent.event.from, sent.event.to].find((node) => node in asked.world.clients);
+export function operationOfMessage(query: Query, sent: SendRecord): number | null {
+  const client = [sent.event.from, sent.event.to].find((node) => node in query.world.clients);
   const call = callId(sent);
-  return client === undefined || call === null ? null : operationOfCall(asked, client, call, sent);
+  return client === undefined || call === null ? null : operationOfCall(query, client, call, sent);
 }

@@ -22,72 +22,72 @@ import {
   latest,
   newest,
   withId,
-  type Asked,
+  type Query,
   type Limit,
   type RecordOf,
 } from '../../../topics/journal/search.ts';
 import { nodeName } from '../../../state/format.ts';
-import { acted, cause, outcome, withDecision, type Cause } from '../answer/cause.ts';
+import { actionCause, cause, effectCause, withDecision, type Cause } from '../answer/cause.ts';
 import {
   commandBehind,
   commandCause,
-  diskTroubles,
-  linkTroubles,
+  diskFaults,
+  linkFaults,
   outages,
   SLOW_DISK,
 } from './obstacles.ts';
 import { lastPlanFor, stageCause } from './recovery.ts';
 import { changeOf } from '../../../topics/cluster/past-settings.ts';
-import { ruleAlone } from '../../../topics/rules/decisions.ts';
+import { ruleStatus } from '../../../topics/rules/decisions.ts';
 
 /**
  * Finds the newest command that PD accepted and that matches `wanted`. If a command omits a field, such as the store,
  * it matches any value of that field.
  */
 export function whyConfigured(
-  asked: Asked,
+  query: Query,
   limit: Limit,
   wanted: { readonly type: PdCommand['type']; readonly [field: string]: string | number },
 ): Cause[] {
-  const given = last(asked, 'command/given', limit, ({ id, at, event: { command } }) => {
+  const issued = last(query, 'command/given', limit, ({ id, at, event: { command } }) => {
     if (command.type !== 'pd') return false;
     const { request } = command;
     const name = 'name' in request ? schedulerNamed(request.name) : null;
     const fields: Record<string, unknown> = { ...request, name };
-    const refusals = during(asked, 'pd/command-refused', instantAt(at));
+    const refusals = during(query, 'pd/command-refused', instantAt(at));
     return (
       Object.entries(wanted).every(([field, value]) => (fields[field] ?? value) === value) &&
       !refusals.some(({ cause: trigger }) => trigger !== null && sameId(trigger, id))
     );
   });
-  return commandCause(given);
+  return commandCause(issued);
 }
 
-export const whySet = (asked: Asked, at: Limit, name: SettingName): Cause[] =>
-  commandCause(changeOf(asked, name, at));
+export const whySet = (query: Query, at: Limit, name: SettingName): Cause[] =>
+  commandCause(changeOf(query, name, at));
 
-const joinOf = (asked: Asked, limit: Limit, store: StoreId): RecordOf<'command/given'> | null =>
-  lastCommand(asked, limit, (each) => each.type === 'join' && each.node === storeNode(store));
+const joinOf = (query: Query, limit: Limit, store: StoreId): RecordOf<'command/given'> | null =>
+  lastCommand(query, limit, (each) => each.type === 'join' && each.node === storeNode(store));
 
 /** Finds the command that gave a store its labels: the last one that set them, or else the one that added the store. */
-export function whyLabeled(asked: Asked, limit: Limit, store: StoreId): Cause[] {
-  const set = whyConfigured(asked, limit, { type: 'label-store', store });
-  return set.length > 0 ? set : commandCause(joinOf(asked, limit, store));
+export function whyLabeled(query: Query, limit: Limit, store: StoreId): Cause[] {
+  const set = whyConfigured(query, limit, { type: 'label-store', store });
+  return set.length > 0 ? set : commandCause(joinOf(query, limit, store));
 }
 
 /**
  * Finds what ordered the Region change that `record` belongs to: a PD operator, an unsafe recovery, or a user's command
  * to the store.
  */
-export function whyOrdered(asked: Asked, region: RegionId, record: JournalRecord | null): Cause[] {
+export function whyOrdered(query: Query, region: RegionId, record: JournalRecord | null): Cause[] {
   if (record === null) return [];
   const { event } = record;
   const planned = (test: (plan: OperatorPlan) => boolean): Cause[] => {
     const isOurs = (plan: OperatorPlan): boolean => plan.regionId === region && test(plan);
-    const created = last(asked, 'pd/operator-created', record, (each) =>
+    const created = last(query, 'pd/operator-created', record, (each) =>
       isOurs(each.event.operator),
     );
-    return created === null ? [] : [operator(asked, created)];
+    return created === null ? [] : [operatorCause(query, created)];
   };
   if (event.type.startsWith('pd/operator-') && 'operator' in event)
     return planned((plan) => plan.id === event.operator);
@@ -98,48 +98,48 @@ export function whyOrdered(asked: Asked, region: RegionId, record: JournalRecord
       : [];
   if (event.type === 'raftstore/region-changed' || event.type === 'raftstore/region-split') {
     const isEntry = having({ region, index: event.index });
-    return whyOrdered(asked, region, last(asked, 'raftstore/admin-proposed', record, isEntry));
+    return whyOrdered(query, region, last(query, 'raftstore/admin-proposed', record, isEntry));
   }
   if (event.type === 'raftstore/admin-proposed' && event.command === 'batch-split')
-    return whyAskedToSplit(asked, region, record);
+    return whyAskedToSplit(query, region, record);
   if (event.type === 'raftstore/admin-proposed' && event.command.endsWith('-merge'))
     return planned(({ kinds }) => kinds.includes('merge'));
 
-  const given = withId(asked, 'command/given', record, record.cause);
-  if (given?.at === record.at) return commandCause(given);
-  const sent = withId(asked, 'network/sent', record, record.cause);
-  if (sent?.event.message.type === 'pd-order') return whyOrdered(asked, region, sent);
-  const stage = lastPlanFor(asked, region, record);
-  const isCurrent = stage !== null && stage === last(asked, 'pd/recovery-stage', record);
-  return isCurrent ? [stageCause(asked, stage)] : [];
+  const issued = withId(query, 'command/given', record, record.cause);
+  if (issued?.at === record.at) return commandCause(issued);
+  const sent = withId(query, 'network/sent', record, record.cause);
+  if (sent?.event.message.type === 'pd-order') return whyOrdered(query, region, sent);
+  const stage = lastPlanFor(query, region, record);
+  const isCurrent = stage !== null && stage === last(query, 'pd/recovery-stage', record);
+  return isCurrent ? [stageCause(query, stage)] : [];
 }
 
-export function operator(asked: Asked, created: RecordOf<'pd/operator-created'>): Cause {
+export function operatorCause(query: Query, created: RecordOf<'pd/operator-created'>): Cause {
   const plan = created.event.operator;
-  const planned = acted(created, { type: 'operator', plan }, () =>
+  const planned = actionCause(created, { type: 'operator', plan }, () =>
     plan.reason.type === 'asked'
-      ? commandBehind(asked, created)
-      : whyPlanned(asked, plan, created.at),
+      ? commandBehind(query, created)
+      : whyPlanned(query, plan, created.at),
   );
   return plan.reason.type === 'store-down'
-    ? { ...planned, decision: ruleAlone(asked, 'pd/store-down', created) }
+    ? { ...planned, decision: ruleStatus(query, 'pd/store-down', created) }
     : planned;
 }
 
 /** Finds the causes behind PD's stated reason for a plan. Some reasons, such as `flow`, need no further cause. */
-export function whyPlanned(asked: Asked, plan: Proposal, at: Micros): Cause[] {
+export function whyPlanned(query: Query, plan: Proposal, at: Micros): Cause[] {
   const { regionId: region, reason, desc: name } = plan;
   const changes = (): RecordOf<'raftstore/region-changed'>[] =>
-    during(asked, 'raftstore/region-changed', { from: 0, to: at }, having({ region }));
+    during(query, 'raftstore/region-changed', { from: 0, to: at }, having({ region }));
   const reports = (): RecordOf<'pd/region-learned'>['event']['region'][] =>
-    during(asked, 'pd/region-learned', { from: 0, to: at })
+    during(query, 'pd/region-learned', { from: 0, to: at })
       .map(({ event }) => event.region)
       .filter(({ id }) => id === region);
   const ruled = (test: (rule: PlacementRule) => boolean): Cause[] => {
     const keys = reports().at(-1);
-    return (last(asked, 'pd/config-changed', at)?.event.rules ?? asked.world.pd.rules)
+    return (last(query, 'pd/config-changed', at)?.event.rules ?? query.world.pd.rules)
       .filter((group) => keys !== undefined && overlap(group, keys) && group.rules.some(test))
-      .flatMap(({ id }) => whyConfigured(asked, at, { type: 'set-rules', group: id }));
+      .flatMap(({ id }) => whyConfigured(query, at, { type: 'set-rules', group: id }));
   };
   switch (reason.type) {
     case 'asked':
@@ -147,48 +147,48 @@ export function whyPlanned(asked: Asked, plan: Proposal, at: Micros): Cause[] {
     case 'learner':
       return [];
     case 'store-down':
-      return unheardByPd(asked, reason.store, { at });
+      return unheardByPd(query, reason.store, { at });
     case 'store-offline': {
       // An unsafe recovery deletes the failed stores, so there may be no `delete-store` command.
-      const stage = lastPlanFor(asked, region, at);
-      if (stage?.event.failed.includes(reason.store)) return [stageCause(asked, stage)];
-      return whyConfigured(asked, at, { type: 'delete-store', store: reason.store });
+      const stage = lastPlanFor(query, region, at);
+      if (stage?.event.failed.includes(reason.store)) return [stageCause(query, stage)];
+      return whyConfigured(query, at, { type: 'delete-store', store: reason.store });
     }
     case 'evict-leader':
     case 'grant-leader':
-      return whyConfigured(asked, at, { type: 'add-scheduler', name, store: reason.store });
+      return whyConfigured(query, at, { type: 'add-scheduler', name, store: reason.store });
     case 'slow-store':
-      return whySlow(asked, reason.store, at);
+      return whySlow(query, reason.store, at);
     case 'role':
       return ruled(({ role }) => role === reason.role);
     case 'rule-bounds':
       return reason.groups.flatMap((id) =>
         name === 'rule-split-region'
-          ? whyConfigured(asked, at, { type: 'set-rules', group: id })
-          : whyConfigured(asked, at, { type: 'pin-regions', id }),
+          ? whyConfigured(query, at, { type: 'set-rules', group: id })
+          : whyConfigured(query, at, { type: 'pin-regions', id }),
       );
     case 'location':
-      return [reason.from, reason.to].flatMap((store) => whyLabeled(asked, at, store));
+      return [reason.from, reason.to].flatMap((store) => whyLabeled(query, at, store));
     case 'leaders':
     case 'size':
-      return whyUneven(asked, region, reason, at);
+      return whyUneven(query, region, reason, at);
     case 'too-few':
     case 'too-many': {
       // Either the configured replica count changed, or a membership change moved the Region away from that count.
       // Blame whichever came later.
       const isDefault = ruled(({ role }) => role !== 'learner').length === 0;
-      const set = isDefault ? whySet(asked, at, 'replication.max-replicas') : [];
+      const set = isDefault ? whySet(query, at, 'replication.max-replicas') : [];
       const wanted = [...ruled(() => true), ...set];
-      const well = reports().findLast(({ peers }) => peers.length === reason.want);
+      const healthy = reports().findLast(({ peers }) => peers.length === reason.want);
       const turn =
-        well && changes().find(({ event }) => event.to.epoch.confVer > well.epoch.confVer);
+        healthy && changes().find(({ event }) => event.to.epoch.confVer > healthy.epoch.confVer);
       const isTurn = turn !== undefined && wanted.every(({ record }) => record.n < turn.n);
-      return isTurn ? whyOrdered(asked, region, turn) : wanted;
+      return isTurn ? whyOrdered(query, region, turn) : wanted;
     }
     case 'small':
-      return whySet(asked, at, 'schedule.max-merge-region-keys');
+      return whySet(query, at, 'schedule.max-merge-region-keys');
     case 'joint':
-      return whyOrdered(asked, region, changes().at(-1) ?? null);
+      return whyOrdered(query, region, changes().at(-1) ?? null);
   }
 }
 
@@ -196,19 +196,22 @@ export function whyPlanned(asked: Asked, plan: Proposal, at: Micros): Cause[] {
  * Explains why PD evicted the leaders from a slow store. The disk may have recovered by the time PD acts, so this looks
  * for disk faults at the moment when the store sent its report.
  */
-export function whySlow(asked: Asked, store: StoreId, limit: Limit): Cause[] {
-  const found = last(asked, 'pd/slow-store-evicted', limit, having({ store }));
+export function whySlow(query: Query, store: StoreId, limit: Limit): Cause[] {
+  const found = last(query, 'pd/slow-store-evicted', limit, having({ store }));
   if (found === null) return [];
   const node = storeNode(store);
   const effect = t('{store} reported a slow score of 100', { store: nodeName(node) });
-  const reported = instantAt(withId(asked, 'network/sent', found, found.cause)?.at ?? found.at);
-  return [outcome('fact', found, effect, () => diskTroubles(asked, node, reported, SLOW_DISK))];
+  const reported = instantAt(withId(query, 'network/sent', found, found.cause)?.at ?? found.at);
+  return [effectCause('fact', found, effect, () => diskFaults(query, node, reported, SLOW_DISK))];
 }
 
 /** Explains why PD got no heartbeats from a store. */
-export function unheardByPd(asked: Asked, store: StoreId, { at }: { at: Micros }): Cause[] {
-  const way = { from: storeNode(store), to: pdNode(asked.world) };
-  return [...outages(asked, way.from, instantAt(at)), ...linkTroubles(asked, way, instantAt(at))];
+export function unheardByPd(query: Query, store: StoreId, { at }: { at: Micros }): Cause[] {
+  const direction = { from: storeNode(store), to: pdNode(query.world) };
+  return [
+    ...outages(query, direction.from, instantAt(at)),
+    ...linkFaults(query, direction, instantAt(at)),
+  ];
 }
 
 /**
@@ -216,24 +219,24 @@ export function unheardByPd(asked: Asked, store: StoreId, { at }: { at: Micros }
  * counts if the target's number of leaders or Regions has dropped since then.
  */
 function whyUneven(
-  asked: Asked,
+  query: Query,
   region: RegionId,
   { type, to: store }: Extract<Proposal['reason'], { type: 'leaders' | 'size' }>,
   at: Micros,
 ): Cause[] {
-  const reports = during(asked, 'pd/store-measured', { from: 0, to: at }, having({ store }));
+  const reports = during(query, 'pd/store-measured', { from: 0, to: at }, having({ store }));
   const shares = reports.map(({ event: { stats } }) =>
     type === 'leaders' ? stats.leaderCount : stats.regionCount,
   );
   const drop = reports[shares.findLastIndex((share, i) => share < (shares[i - 1] ?? 0))];
-  const split = last(asked, 'raftstore/region-split', at, ({ event }) =>
+  const split = last(query, 'raftstore/region-split', at, ({ event }) =>
     event.regions.some(({ id }) => id === region),
   );
-  const joined = drop === undefined ? joinOf(asked, at, store) : null;
+  const joined = drop === undefined ? joinOf(query, at, store) : null;
   if (joined !== null && (!shares.at(-1) || joined.n > (split?.n ?? -1)))
     return commandCause(joined);
   return split !== null && split.n > (drop?.n ?? -1)
-    ? whyOrdered(asked, split.event.region, split)
+    ? whyOrdered(query, split.event.region, split)
     : [];
 }
 
@@ -241,19 +244,22 @@ function whyUneven(
  * Traces a split proposal back to the request to split. That request makes the store ask PD for new ids, and PD's
  * answer triggers the proposal, so the search goes back through those two messages.
  */
-function whyAskedToSplit(asked: Asked, region: RegionId, proposed: JournalRecord): Cause[] {
+function whyAskedToSplit(query: Query, region: RegionId, proposed: JournalRecord): Cause[] {
   const { node } = proposed.id;
-  const answer = withId(asked, 'network/sent', proposed, proposed.cause);
-  const call = answer && withId(asked, 'network/sent', answer, answer.cause);
+  const answer = withId(query, 'network/sent', proposed, proposed.cause);
+  const call = answer && withId(query, 'network/sent', answer, answer.cause);
   const limit = call?.id.node === node ? call : proposed;
-  const wanted = last(asked, 'raftstore/split-asked', limit, isOf({ store: node, region }));
-  return wanted === null ? [] : whySplitWanted(asked, wanted);
+  const wanted = last(query, 'raftstore/split-asked', limit, isOf({ store: node, region }));
+  return wanted === null ? [] : whySplitRequested(query, wanted);
 }
 
-export function whySplitWanted(asked: Asked, wanted: RecordOf<'raftstore/split-asked'>): Cause[] {
+export function whySplitRequested(
+  query: Query,
+  wanted: RecordOf<'raftstore/split-asked'>,
+): Cause[] {
   const { node } = wanted.id;
   const { region, why, size, count, qps = 0 } = wanted.event;
-  if (why === 'command' || why === 'half') return whyOrdered(asked, region, wanted);
+  if (why === 'command' || why === 'half') return whyOrdered(query, region, wanted);
   const sentence =
     why === 'load'
       ? t(
@@ -264,37 +270,37 @@ export function whySplitWanted(asked: Asked, wanted: RecordOf<'raftstore/split-a
           'Region {region} had grown to {why, select, size {{size, plural, one {# byte} other {# bytes}}} other {{count, plural, one {# key} other {# keys}}}}, so {store} asked to split it.',
           { region, why, size, count, store: nodeName(node) },
         );
-  return [withDecision(asked, cause('grown', wanted, sentence))];
+  return [withDecision(query, cause('grown', wanted, sentence))];
 }
 
 /** Explains why the source Region of a merge froze: its last PrepareMerge before `before`, and who ordered it. */
-export function whyFrozen(asked: Asked, source: RegionId, before: JournalRecord): Cause[] {
+export function whyFrozen(query: Query, source: RegionId, before: JournalRecord): Cause[] {
   const isOurs = having({ region: source, command: 'prepare-merge' });
-  const proposed = last(asked, 'raftstore/admin-proposed', before, isOurs);
+  const proposed = last(query, 'raftstore/admin-proposed', before, isOurs);
   if (proposed === null) return [];
   const sentence = t(
     '{store} proposed PrepareMerge as entry {index}, which freezes Region {source}.',
     { store: nodeName(proposed.id.node), index: proposed.event.index, source },
   );
-  return [cause('fact', proposed, sentence, () => whyOrdered(asked, source, proposed))];
+  return [cause('fact', proposed, sentence, () => whyOrdered(query, source, proposed))];
 }
 
 /** Explains a merge with the CommitMerge that absorbed `source`, and the PrepareMerge that came before it. */
-export function whyMerged(asked: Asked, source: RegionId, before: JournalRecord): Cause[] {
+export function whyMerged(query: Query, source: RegionId, before: JournalRecord): Cause[] {
   const isOurs = having({ command: 'commit-merge', detail: `r${source}` });
-  const proposed = last(asked, 'raftstore/admin-proposed', before, isOurs);
-  if (proposed === null) return whyFrozen(asked, source, before);
+  const proposed = last(query, 'raftstore/admin-proposed', before, isOurs);
+  if (proposed === null) return whyFrozen(query, source, before);
   const { id, event } = proposed;
   const sentence = t(
     '{store} found Region {source} frozen, and proposed CommitMerge as entry {index} of Region {target}.',
     { store: nodeName(id.node), source, index: event.index, target: event.region },
   );
-  return [cause('fact', proposed, sentence, () => whyFrozen(asked, source, proposed))];
+  return [cause('fact', proposed, sentence, () => whyFrozen(query, source, proposed))];
 }
 
 /** Explains the rollback of a merge, which happens when the target Region changed after the source froze. */
-export function whyRolledBack(asked: Asked, source: RegionId, before: JournalRecord): Cause[] {
-  const doubted = last(asked, 'raftstore/merge-doubted', before, having({ region: source }));
+export function whyRolledBack(query: Query, source: RegionId, before: JournalRecord): Cause[] {
+  const doubted = last(query, 'raftstore/merge-doubted', before, having({ region: source }));
   if (doubted === null) return [];
   const { target } = doubted.event;
   const effect = t('{store} saw that Region {target} had changed since Region {source} froze', {
@@ -302,27 +308,27 @@ export function whyRolledBack(asked: Asked, source: RegionId, before: JournalRec
     target,
     source,
   });
-  const decision = ruleAlone(asked, 'raftstore/merge-target-unchanged', doubted);
+  const decision = ruleStatus(query, 'raftstore/merge-target-unchanged', doubted);
   return [
-    { ...outcome('fact', doubted, effect, () => whyChanged(asked, target, doubted)), decision },
+    { ...effectCause('fact', doubted, effect, () => whyChanged(query, target, doubted)), decision },
   ];
 }
 
 /** Explains the last change to a Region before `before`: a split, a membership change, or a step of a merge. */
-export function whyChanged(asked: Asked, region: RegionId, before: JournalRecord): Cause[] {
+export function whyChanged(query: Query, region: RegionId, before: JournalRecord): Cause[] {
   const isOurs = having({ region });
-  const split = last(asked, 'raftstore/region-split', before, isOurs);
-  const changed = last(asked, 'raftstore/region-changed', before, isOurs);
-  const frozen = last(asked, 'raftstore/merge-prepared', before, isOurs);
-  const thawed = last(asked, 'raftstore/merge-rolled-back', before, isOurs);
-  const merged = last(asked, 'raftstore/region-merged', before, ({ event }) =>
+  const split = last(query, 'raftstore/region-split', before, isOurs);
+  const changed = last(query, 'raftstore/region-changed', before, isOurs);
+  const frozen = last(query, 'raftstore/merge-prepared', before, isOurs);
+  const thawed = last(query, 'raftstore/merge-rolled-back', before, isOurs);
+  const merged = last(query, 'raftstore/region-merged', before, ({ event }) =>
     [event.region, event.source.id].includes(region),
   );
   const found = latest([split, changed, frozen, thawed, merged]);
   if (found === null) return [];
-  if (found === merged) return [mergeCause(asked, firstOf(asked, merged))];
-  if (found === frozen) return [frozenCause(asked, frozen)];
-  const change = firstOf(asked, found);
+  if (found === merged) return [mergeCause(query, firstOf(query, merged))];
+  if (found === frozen) return [frozenCause(query, frozen)];
+  const change = firstOf(query, found);
   const effect =
     found === thawed
       ? t('a merge of Region {region} had been rolled back', { region })
@@ -330,42 +336,44 @@ export function whyChanged(asked: Asked, region: RegionId, before: JournalRecord
         ? t('Region {region} had split', { region })
         : t('the replicas of Region {region} had changed', { region });
   const because = found === thawed ? whyRolledBack : whyOrdered;
-  return [outcome('region-changed', change, effect, () => because(asked, region, change))];
+  return [effectCause('region-changed', change, effect, () => because(query, region, change))];
 }
 
 type Applied = JournalRecord & { readonly event: { region: RegionId; index: number } };
 
 /** Finds the first replica's record of a change. Every replica reports it, but the first shows when it happened. */
-function firstOf<Change extends Applied>(asked: Asked, own: Change) {
+function firstOf<Change extends Applied>(query: Query, own: Change) {
   const { type, region, index } = own.event;
-  return (asked.records.ofType(type) as readonly Change[]).find(having({ region, index })) ?? own;
+  return (query.records.ofType(type) as readonly Change[]).find(having({ region, index })) ?? own;
 }
 
-function frozenCause(asked: Asked, frozen: RecordOf<'raftstore/merge-prepared'>): Cause {
+function frozenCause(query: Query, frozen: RecordOf<'raftstore/merge-prepared'>): Cause {
   const { region } = frozen.event;
   const effect = t('Region {region} was frozen for a merge', { region });
-  const decision = ruleAlone(asked, 'raftstore/merge-freezes-source', frozen);
+  const decision = ruleStatus(query, 'raftstore/merge-freezes-source', frozen);
   return {
-    ...outcome('frozen', firstOf(asked, frozen), effect, () => whyFrozen(asked, region, frozen)),
+    ...effectCause('frozen', firstOf(query, frozen), effect, () =>
+      whyFrozen(query, region, frozen),
+    ),
     decision,
   };
 }
 
 /** Explains why a Region is currently frozen for a merge. */
-export function freezeOf(asked: Asked, region: RegionId): Cause[] {
-  const frozen = newest(asked, 'raftstore/merge-prepared', having({ region }));
-  return frozen === null ? [] : [frozenCause(asked, frozen)];
+export function freezeOf(query: Query, region: RegionId): Cause[] {
+  const frozen = newest(query, 'raftstore/merge-prepared', having({ region }));
+  return frozen === null ? [] : [frozenCause(query, frozen)];
 }
 
 /** The records in which stores merged this Region into another one, oldest first. */
-export const mergesOf = (asked: Asked, source: RegionId, to: Micros) =>
-  during(asked, 'raftstore/region-merged', { from: 0, to }).filter(
+export const mergesOf = (query: Query, source: RegionId, to: Micros) =>
+  during(query, 'raftstore/region-merged', { from: 0, to }).filter(
     ({ event }) => event.source.id === source,
   );
 
-export function mergeCause(asked: Asked, merged: RecordOf<'raftstore/region-merged'>): Cause {
+export function mergeCause(query: Query, merged: RecordOf<'raftstore/region-merged'>): Cause {
   const source = merged.event.source.id;
   const target = merged.event.region;
   const effect = t('Region {source} was merged into Region {target}', { source, target });
-  return outcome('region-changed', merged, effect, () => whyMerged(asked, source, merged));
+  return effectCause('region-changed', merged, effect, () => whyMerged(query, source, merged));
 }

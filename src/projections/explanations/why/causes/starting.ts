@@ -4,33 +4,33 @@ import { t } from '../../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import { nodeName } from '../../../state/format.ts';
 import { pdNode } from '../../../topics/cluster/pd-group.ts';
-import { having, last, type Asked } from '../../../topics/journal/search.ts';
+import { having, last, type Query } from '../../../topics/journal/search.ts';
 import { cause, type Cause } from '../answer/cause.ts';
 import {
   commandBehind,
-  diskTroubles,
-  silence,
+  diskFaults,
+  whySilent,
   SLOW_DISK,
   stopsOf,
   whyStopped,
 } from './obstacles.ts';
 import { pdOutages } from './pd-leadership.ts';
 
-export function whyStarting(asked: Asked, store: NodeId, at: Micros): Cause[] {
-  const booted = last(asked, 'node/booted', at, having({ node: store }));
+export function whyStarting(query: Query, store: NodeId, at: Micros): Cause[] {
+  const booted = last(query, 'node/booted', at, having({ node: store }));
   if (booted === null) return [];
   const because = (): Cause[] => {
     const span = { from: booted.at, to: at };
-    const pd = last(asked, 'pd/became-leader', at)?.id.node ?? pdNode(asked.world);
-    const kept = [
-      ...pdOutages(asked, span),
-      ...silence(asked, store, pd, span),
-      ...[store, pd].flatMap((node) => diskTroubles(asked, node, span, SLOW_DISK)),
+    const pd = last(query, 'pd/became-leader', at)?.id.node ?? pdNode(query.world);
+    const delays = [
+      ...pdOutages(query, span),
+      ...whySilent(query, store, pd, span),
+      ...[store, pd].flatMap((node) => diskFaults(query, node, span, SLOW_DISK)),
     ];
-    const stops = stopsOf(asked, store, { from: booted.at - 1, to: booted.at })
+    const stops = stopsOf(query, store, { from: booted.at - 1, to: booted.at })
       .slice(-1)
-      .flatMap((stop) => whyStopped(asked, stop, store));
-    return [...(kept.length > 0 ? kept : stops), ...commandBehind(asked, booted)];
+      .flatMap((stop) => whyStopped(query, stop, store));
+    return [...(delays.length > 0 ? delays : stops), ...commandBehind(query, booted)];
   };
   const sentence = t('{store} started, and had to register with PD before opening its replicas.', {
     store: nodeName(store),

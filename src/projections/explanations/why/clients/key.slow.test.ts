@@ -3,18 +3,18 @@
 // @ci
 import { expect, test } from 'vitest';
 import { recordsOf } from '../../../topics/journal/search.ts';
-import { reasonSentence } from '../answer/brief.ts';
+import { reasonSentence } from '../answer/summary.ts';
 import { why, whyText } from '../why.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
 import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 import { OutsideProgram, prewriteOf } from '../../../../testing/harness/drivers/outside-program.ts';
-import type { Lab } from '../../../../lab/lab.ts';
+import type { ClusterLab } from '../../../../lab/lab.ts';
 
 const SETTINGS = { 'schedule.leader-schedule-limit': 0, 'schedule.region-schedule-limit': 0 };
 const LED = 'wait 200ms; set-timer s1 1s s2 2s s3 2s; wait 2s';
 
 /** A bare semicolon lets the operation before it end. */
-async function after(lines: string): Promise<Lab & { all: JournalRecord[] }> {
+async function after(lines: string): Promise<ClusterLab & { all: JournalRecord[] }> {
   const all: JournalRecord[] = [];
   const lab = await labOf(7, { settings: SETTINGS }, (more) => void all.push(...more));
   await runAll(lab, `${LED}; ${lines.replaceAll(';;', '; wait 600ms;')}`.split(/; ?/));
@@ -22,7 +22,7 @@ async function after(lines: string): Promise<Lab & { all: JournalRecord[] }> {
   return Object.assign(lab, { all });
 }
 
-function ask({ world, journal }: Lab, key: string, records = journal as Records) {
+function ask({ world, journal }: ClusterLab, key: string, records = journal as Records) {
   const answer = why({ world, records }, { type: 'key', key });
   const text = whyText(answer).replaceAll('\u00a0', ' ');
   return { first: reasonSentence(answer.brief.reason), text, claims: answer.claims };

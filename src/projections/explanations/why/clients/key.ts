@@ -14,17 +14,17 @@ import type { EntryContent } from '../../../../tikv/raftstore/event.ts';
 import { boundOf, type KeySpace } from '../../../../tikv/raftstore/key-space.ts';
 import { regionHolds } from '../../../../tikv/raftstore/region.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';
-import { lifeLeft } from '../../../topics/clients/versions-text.ts';
+import { timeToExpiry } from '../../../topics/clients/versions-text.ts';
 import {
   during,
   having,
   last,
   newest,
   present,
-  type Asked,
+  type Query,
   type RecordOf,
 } from '../../../topics/journal/search.ts';
-import { storedKey, undoes, type StoredKey } from '../../../pictures/cluster/stored-key.ts';
+import { storedKey, isEntryLost, type StoredKey } from '../../../pictures/cluster/stored-key.ts';
 import type { LostEntry } from '../../../state/clients.ts';
 import { nodeName, shown } from '../../../state/format.ts';
 import { isVersion, type LockRow } from '../../../state/mvcc.ts';
@@ -32,20 +32,20 @@ import { writesIn } from '../../../state/recovery.ts';
 import type { World } from '../../../state/world.ts';
 import { txnOf } from '../../../topics/transactions/transaction.ts';
 import { txnLabel } from '../../../topics/transactions/txn-words.ts';
-import { answer, cause, isWhole, type Cause, type Root } from '../answer/cause.ts';
-import type { Claim } from '../answer/claims.ts';
+import { answer, cause, hasFullHistory, type Cause, type AnswerRoot } from '../answer/cause.ts';
+import type { WhyClaim } from '../answer/claims.ts';
 import { whyLocked } from '../waits/delays.ts';
-import { explain, type Explanation, type Topic } from '../blame/explanation.ts';
+import { explainTopic, type Explanation, type WhyTopic } from '../blame/explanation.ts';
 import { commandBehind } from '../causes/obstacles.ts';
 import { whyLost } from '../causes/recovery.ts';
 import { operationOfCall, requestOf } from '../causes/requests.ts';
 import { mentions } from '../blame/rule-causes.ts';
 import { callSent } from '../../../topics/journal/calls.ts';
-import { ruleAlone } from '../../../topics/rules/decisions.ts';
-import { expiryOf, rulingIn } from '../causes/rulings.ts';
+import { ruleStatus } from '../../../topics/rules/decisions.ts';
+import { expiryOf, decisionAnswer } from '../causes/rule-decisions.ts';
 
 /** The current state and the history of a key in one key space, either raw or transactional. */
-interface Findings {
+interface KeyHistory {
   readonly space: KeySpace;
   readonly key: Bytes;
   /** The key's data on an up-to-date replica, or null if no replica is known to be up to date. */
@@ -59,77 +59,81 @@ interface Findings {
  * Explains a key's value or lock. Without `space`, the transactional key is preferred. If a raw key of the same name
  * has a value too, it is described afterward.
  */
-export function whyKey(asked: Asked, key: Bytes, space?: 'raw'): Explanation {
-  const raw = findingsOf(asked, 'raw', key);
-  const txn = space === 'raw' ? null : findingsOf(asked, 'txn', key);
-  const main = txn !== null && weightOf(asked, txn) >= weightOf(asked, raw) ? txn : raw;
+export function whyKey(query: Query, key: Bytes, space?: 'raw'): Explanation {
+  const raw = keyHistoryOf(query, 'raw', key);
+  const txn = space === 'raw' ? null : keyHistoryOf(query, 'txn', key);
+  const main = txn !== null && weightOf(query, txn) >= weightOf(query, raw) ? txn : raw;
   const lock = lockIn(main);
-  const topic = lock === null ? valueTopic(asked, main) : lockTopic(asked, main, lock);
-  const hasTwin = main !== raw && typeof raw.stored?.value === 'string';
+  const topic = lock === null ? valueTopic(query, main) : lockTopic(query, main, lock);
+  const hasRawDuplicate = main !== raw && typeof raw.stored?.value === 'string';
   const roots = [
     topic.answer,
-    ...collection(asked, main),
-    ...blockedRead(asked, main),
-    ...(hasTwin ? [valueTopic(asked, raw).answer] : []),
+    ...gcAnswers(query, main),
+    ...blockedRead(query, main),
+    ...(hasRawDuplicate ? [valueTopic(query, raw).answer] : []),
   ];
-  return explain(asked, { ...topic, roots, concerns: (each) => mentions(each, ['key'], key) });
+  return explainTopic(query, { ...topic, roots, concerns: (each) => mentions(each, ['key'], key) });
 }
 
-const findingsOf = (asked: Asked, space: KeySpace, key: Bytes): Findings => ({
+const keyHistoryOf = (query: Query, space: KeySpace, key: Bytes): KeyHistory => ({
   space,
   key,
-  stored: storedKey(asked.world, space, key),
-  writes: writesOf(asked, space, key),
-  locks: space === 'raw' ? [] : lockChangesOf(asked, key),
+  stored: storedKey(query.world, space, key),
+  writes: writesOf(query, space, key),
+  locks: space === 'raw' ? [] : lockChangesOf(query, key),
 });
 
 /**
  * Scores a key's activity, so that `whyKey` can choose between the raw and the transactional key of that name. The
  * score is 2 if the key was written or is locked, 1 if a write was only attempted, and 0 otherwise.
  */
-function weightOf(asked: Asked, found: Findings): number {
+function weightOf(query: Query, found: KeyHistory): number {
   if (found.writes.length > 0 || (found.stored?.value ?? lockIn(found)) !== null) return 2;
-  return attemptOn(asked, found) === null ? 0 : 1;
+  return attemptOn(query, found) === null ? 0 : 1;
 }
 
 /** Finds the last request that tried to write a value to the key, whether or not it succeeded. */
-const attemptOn = (asked: Asked, { space, key }: Findings): RecordOf<'client/op-started'> | null =>
+const attemptOn = (
+  query: Query,
+  { space, key }: KeyHistory,
+): RecordOf<'client/op-started'> | null =>
   newest(
-    asked,
+    query,
     'client/op-started',
     ({ event: { request } }) =>
-      isRaw(request) === (space === 'raw') && typeof wantedBy(request, key) === 'string',
+      isRaw(request) === (space === 'raw') && typeof valueWrittenBy(request, key) === 'string',
   );
 
 const surviving = <Each extends Change>(changes: readonly Each[]): Each[] =>
   changes.filter(({ loss }) => loss === null);
 
-const lockIn = ({ stored, locks }: Findings): LockRow | null =>
+const lockIn = ({ stored, locks }: KeyHistory): LockRow | null =>
   (stored ?? surviving(locks).at(-1))?.lock ?? null;
 
-function valueTopic(asked: Asked, found: Findings): Topic {
+function valueTopic(query: Query, found: KeyHistory): WhyTopic {
   const { space, key, stored } = found;
   const write = surviving(found.writes).at(-1);
-  const isKnown = write !== undefined || isOnRecord(asked, space, key);
+  const isKnown = write !== undefined || isOnRecord(query, space, key);
   const logged = write === undefined ? (isKnown ? null : undefined) : write.value;
-  const destroyed = logged === null ? null : destroyedOrigin(asked, found, write);
-  const isUndone = write !== undefined && undoes(asked.world, write.applied.event);
+  const destroyed = logged === null ? null : destroyedOrigin(query, found, write);
+  const isUndone = write !== undefined && isEntryLost(query.world, write.applied.event);
   const value = stored !== null ? stored.value : destroyed || isUndone ? undefined : logged;
   const isLogged = value !== undefined && value === logged && !isUndone;
-  const told = write === undefined ? unwritten(asked, found) : loggedOrigin(asked, found, write);
-  const origin = isLogged ? told : (destroyed ?? unknownOrigin(asked, key, write));
-  const lost = lostCauses(asked, found);
+  const recorded =
+    write === undefined ? unwritten(query, found) : loggedOrigin(query, found, write);
+  const origin = isLogged ? recorded : (destroyed ?? unknownOrigin(query, key, write));
+  const lost = lostCauses(query, found);
   // If a recovery lost the key's only write, do not also say that no write has taken effect.
-  const isTold = lost.length === 0 || write !== undefined;
+  const showsOrigin = lost.length === 0 || write !== undefined;
   const wasLocked = found.locks.length > 0;
   const name = shown(key);
   const sentence = paragraph([
     value === undefined ? null : valueWords(found, value),
     wasLocked ? t('{key} is not locked.', { key: name }) : null,
-    isTold ? (origin.remark ?? null) : null,
+    showsOrigin ? (origin.remark ?? null) : null,
   ]);
-  const unlocked: Claim = { type: 'holds', key, startTs: null, op: null, at: asked.world.at };
-  const claims = [...(isTold ? origin.claims : []), ...(wasLocked ? [unlocked] : [])];
+  const unlocked: WhyClaim = { type: 'holds', key, startTs: null, op: null, at: query.world.at };
+  const claims = [...(showsOrigin ? origin.claims : []), ...(wasLocked ? [unlocked] : [])];
   const root = { ...answer(null, sentence, () => [...lost, ...origin.causes]), claims };
   const question = t(
     '{state, select, lost {Why did the key {key} lose a write?} none {Why does the key {key} have no value?} other {Why does the key {key} have this value?}}',
@@ -142,7 +146,7 @@ function valueTopic(asked: Asked, found: Findings): Topic {
   };
 }
 
-function valueWords({ space, key: bytes, stored }: Findings, value: Bytes | null): string {
+function valueWords({ space, key: bytes, stored }: KeyHistory, value: Bytes | null): string {
   const key = shown(bytes);
   if (value !== null)
     return space === 'raw'
@@ -159,20 +163,20 @@ function valueWords({ space, key: bytes, stored }: Findings, value: Bytes | null
 }
 
 /** Reports the versions of the key that garbage collection removed. Nothing else removes individual versions. */
-function collection(asked: Asked, { space, key }: Findings): Root[] {
+function gcAnswers(query: Query, { space, key }: KeyHistory): AnswerRoot[] {
   if (space === 'raw') return [];
-  const versions = soFar(asked, 'mvcc/write-written', having({ key })).filter(({ event }) =>
+  const versions = soFar(query, 'mvcc/write-written', having({ key })).filter(({ event }) =>
     isVersion(event),
   );
   const stamps = new Set(versions.map(({ event }) => Number(event.commitTs)));
-  const removals = soFar(asked, 'mvcc/write-removed', having({ key })).filter(({ event }) =>
+  const removals = soFar(query, 'mvcc/write-removed', having({ key })).filter(({ event }) =>
     stamps.has(Number(event.commitTs)),
   );
   const removed = new Set(removals.map(({ event }) => Number(event.commitTs)));
   const applied = changesOf(
-    asked,
+    query,
     boundOf(space, key),
-    withEntries(asked, removals, () => ({})),
+    withEntries(query, removals, () => ({})),
   ).at(-1)?.applied;
   if (applied === undefined) return [];
   const hasNewest = removed.has(Math.max(...stamps));
@@ -181,37 +185,37 @@ function collection(asked: Asked, { space, key }: Findings): Root[] {
     { hasNewest, older: removed.size - Number(hasNewest) },
   );
   const root = answer(applied, sentence, () =>
-    askerOf(asked, callBehind(asked, applied)?.op ?? null),
+    startingCommandOf(query, callBehind(query, applied)?.op ?? null),
   );
-  const decision = ruleAlone(asked, 'txn/gc-removes-version', applied);
+  const decision = ruleStatus(query, 'txn/gc-removes-version', applied);
   return [
     { ...root, decision, claims: [{ type: 'collected', key, count: removed.size, hasNewest }] },
   ];
 }
 
 /** Explains how an unsafe recovery lost the key's last write or its lock. The result is empty if neither was lost. */
-function lostCauses(asked: Asked, { key, writes, locks }: Findings): Cause[] {
+function lostCauses(query: Query, { key, writes, locks }: KeyHistory): Cause[] {
   const write = writes.at(-1);
   const held = locks.at(-1);
-  if (write?.loss) return whyLost(asked, write.loss, { does: 'write', key });
+  if (write?.loss) return whyLost(query, write.loss, { does: 'write', key });
   const isLast = held?.lock && held.applied.n > (write?.applied.n ?? -1);
-  return isLast && held.loss ? whyLost(asked, held.loss, { does: 'lock', key }) : [];
+  return isLast && held.loss ? whyLost(query, held.loss, { does: 'lock', key }) : [];
 }
 
 /** The origin of a key's value. */
 interface Origin {
   readonly causes: readonly Cause[];
-  readonly claims: readonly Claim[];
+  readonly claims: readonly WhyClaim[];
   /** A clause that describes the result of the client's request, such as "that made the last change to a". */
   readonly effect?: string;
   /** A sentence to show when no request can be named as the origin. */
   readonly remark?: string;
 }
 
-const NOT_KEPT: Claim = { type: 'cannot-tell', isKept: false };
+const NOT_KEPT: WhyClaim = { type: 'cannot-tell', isKept: false };
 
-function unwritten(asked: Asked, found: Findings): Origin {
-  const attempt = attemptOn(asked, found)?.event;
+function unwritten(query: Query, found: KeyHistory): Origin {
+  const attempt = attemptOn(query, found)?.event;
   const remark = attempt
     ? t('Operation {op} asked to {request}, but that has not taken effect.', {
         op: attempt.op,
@@ -225,23 +229,23 @@ function unwritten(asked: Asked, found: Findings): Origin {
   };
 }
 
-function loggedOrigin(asked: Asked, found: Findings, write: KeyWrite): Origin {
+function loggedOrigin(query: Query, found: KeyHistory, write: KeyWrite): Origin {
   const { space, key, locks, writes } = found;
   const { applied, value = null } = write;
   const { region, index } = applied.event;
   const startTs = write.startTs === null ? null : Number(write.startTs);
   const wrote = { type: 'wrote', space, key, value, region, index, startTs } as const;
-  const call = callBehind(asked, applied);
+  const call = callBehind(query, applied);
   // A client that resolves a lock only finishes the commit. The value itself comes from the prewrite request.
   const isResolved = call?.does.startsWith('resolve-lock') === true;
-  const prewrite = isResolved ? takers(locks, startTs, applied).slice(-1) : [];
+  const prewrite = isResolved ? lockingEntries(locks, startTs, applied).slice(-1) : [];
   const isTraced =
-    call !== null && (!isResolved || prewrite.some((each) => lockerOf(asked, each) !== null));
+    call !== null && (!isResolved || prewrite.some((each) => lockingOpOf(query, each) !== null));
   const requests = [
-    ...(isTraced ? prewrite.map((change) => lockCause(asked, key, change)) : []),
-    ...askerOf(asked, isTraced ? call.op : onlyAsker(asked, key, write)),
+    ...(isTraced ? prewrite.map((change) => lockCause(query, key, change)) : []),
+    ...startingCommandOf(query, isTraced ? call.op : inferOperation(query, key, write)),
   ];
-  const causes = [cause('fact', applied, writeWords(asked.world, key, write), () => requests)];
+  const causes = [cause('fact', applied, writeWords(query.world, key, write), () => requests)];
   if (requests.length === 0) {
     const remark = t(
       'Entry {index} of Region {region} changed it last. Loom no longer keeps the request behind that entry.',
@@ -251,7 +255,7 @@ function loggedOrigin(asked: Asked, found: Findings, write: KeyWrite): Origin {
   }
   const client = nodeName(call?.client ?? '');
   const name = shown(key);
-  const txn = startTs === null ? '' : txnLabel(asked.world, startTs);
+  const txn = startTs === null ? '' : txnLabel(query.world, startTs);
   const before = surviving(writes).at(-2)?.value;
   const effect = isResolved
     ? t('{client} finished that commit by resolving the lock on {key}', { client, key: name })
@@ -281,10 +285,10 @@ function writeWords(world: World, key: Bytes, { applied, value, startTs }: KeyWr
  * Explains a missing value by a range that a store destroyed after the key's last write. Returns null if there is no
  * such range, or if the up-to-date replica still has a value.
  */
-function destroyedOrigin(asked: Asked, found: Findings, write?: KeyWrite): Origin | null {
+function destroyedOrigin(query: Query, found: KeyHistory, write?: KeyWrite): Origin | null {
   const { space, key, stored } = found;
   if (space === 'raw' || typeof stored?.value === 'string') return null;
-  const since = soFar(asked, 'raftstore/range-destroyed', ({ n }) => n > (write?.applied.n ?? -1));
+  const since = soFar(query, 'raftstore/range-destroyed', ({ n }) => n > (write?.applied.n ?? -1));
   const all = since.filter(({ event }) => isInRange(key, event));
   // The range may have been destroyed on another store, whose snapshot then spread the loss to this one.
   const record = all.find(({ id }) => id.node === stored?.store) ?? all[0];
@@ -297,18 +301,18 @@ function destroyedOrigin(asked: Asked, found: Findings, write?: KeyWrite): Origi
 }
 
 /** Returns the origin to report when the recorded entries do not explain the stored value. */
-function unknownOrigin(asked: Asked, key: Bytes, write: KeyWrite | undefined): Origin {
-  const untold = t(
+function unknownOrigin(query: Query, key: Bytes, write: KeyWrite | undefined): Origin {
+  const unknownRemark = t(
     'Loom cannot tell what changed {key} last: the events that it keeps do not say.',
     { key: shown(key) },
   );
-  if (write?.value === undefined) return { causes: [], claims: [NOT_KEPT], remark: untold };
+  if (write?.value === undefined) return { causes: [], claims: [NOT_KEPT], remark: unknownRemark };
   const { index, region } = write.applied.event;
   const remark = t(
     'Entry {index} of Region {region} is the last on record to change it, but the Region no longer has that change. Loom cannot tell more.',
     { index, region },
   );
-  const causes = [cause('fact', write.applied, writeWords(asked.world, key, write))];
+  const causes = [cause('fact', write.applied, writeWords(query.world, key, write))];
   return { causes, claims: [{ type: 'cannot-tell', isKept: true }], remark };
 }
 
@@ -316,17 +320,17 @@ function unknownOrigin(asked: Asked, key: Bytes, write: KeyWrite | undefined): O
  * Finds the command that started operation `op`. Requests from external programs are looked up separately: the
  * simulated client only forwards them, so they have no `client/op-started` record.
  */
-function askerOf(asked: Asked, op: number | null): Cause[] {
+function startingCommandOf(query: Query, op: number | null): Cause[] {
   if (op === null) return [];
-  const passed = newest(asked, 'client/outside-sent', having({ op }));
-  return passed === null ? requestOf(asked, op) : commandBehind(asked, passed);
+  const passed = newest(query, 'client/outside-sent', having({ op }));
+  return passed === null ? requestOf(query, op) : commandBehind(query, passed);
 }
 
 /**
  * Returns the entries with which a transaction took the key's latest lock: the one that created the lock, and any
  * prewrite that replaced it. With `end`, only earlier entries are considered.
  */
-function takers(
+function lockingEntries(
   locks: readonly LockChange[],
   startTs: PlainTs | null,
   end?: Applied,
@@ -341,33 +345,35 @@ function takers(
  * Returns the operation that took the lock in this entry. Returns null if the entry only renewed the lock, which can
  * happen when older entries are no longer on record.
  */
-function lockerOf(asked: Asked, { applied }: LockChange): number | null {
-  const call = callBehind(asked, applied);
+function lockingOpOf(query: Query, { applied }: LockChange): number | null {
+  const call = callBehind(query, applied);
   return call?.does === 'prewrite' || call?.does === 'acquire-pessimistic-lock' ? call.op : null;
 }
 
-function lockCause(asked: Asked, key: Bytes, change: LockChange): Cause {
+function lockCause(query: Query, key: Bytes, change: LockChange): Cause {
   const { applied, lock } = change;
   const { region, index } = applied.event;
-  const txn = txnLabel(asked.world, lock?.startTs ?? 0);
+  const txn = txnLabel(query.world, lock?.startTs ?? 0);
   const sentence = t(
     'Entry {index} of Region {region} {type, select, Pessimistic {locked} other {prewrote}} {key} for transaction {txn}.',
     { index, region, type: lock?.lockType ?? 'Put', key: shown(key), txn },
   );
-  return cause('fact', applied, sentence, () => askerOf(asked, lockerOf(asked, change)));
+  return cause('fact', applied, sentence, () =>
+    startingCommandOf(query, lockingOpOf(query, change)),
+  );
 }
 
-function lockTopic(asked: Asked, found: Findings, lock: LockRow): Topic {
-  const { world } = asked;
+function lockTopic(query: Query, found: KeyHistory, lock: LockRow): WhyTopic {
+  const { world } = query;
   const { key } = found;
   const { startTs } = lock;
-  const changes = takers(surviving(found.locks), startTs);
-  const taken = changes.filter((change) => lockerOf(asked, change) !== null);
+  const changes = lockingEntries(surviving(found.locks), startTs);
+  const taken = changes.filter((change) => lockingOpOf(query, change) !== null);
   const type = lock.lockType === 'Pessimistic' ? 'client/txn-locking' : 'client/txn-prewriting';
-  const askers = soFar(asked, type, having({ startTs })).filter(({ event }) =>
+  const lockRequests = soFar(query, type, having({ startTs })).filter(({ event }) =>
     event.keys.includes(key),
   );
-  const op = taken[0] === undefined ? onlyOperation(askers) : lockerOf(asked, taken[0]);
+  const op = taken[0] === undefined ? onlyOperation(lockRequests) : lockingOpOf(query, taken[0]);
   const name = shown(key);
   const txn = txnLabel(world, startTs);
   const sentence = paragraph([
@@ -380,10 +386,12 @@ function lockTopic(asked: Asked, found: Findings, lock: LockRow): Topic {
   ]);
   // List the request that took the lock before any requests that the lock's holder is waiting for.
   const root = answer(taken[0]?.applied ?? null, sentence, () => [
-    ...(taken.length > 0 ? taken.map((each) => lockCause(asked, key, each)) : askerOf(asked, op)),
-    ...whyLocked(asked, startTs, present(asked), key).filter(({ kind }) => kind !== 'action'),
+    ...(taken.length > 0
+      ? taken.map((each) => lockCause(query, key, each))
+      : startingCommandOf(query, op)),
+    ...whyLocked(query, startTs, present(query), key).filter(({ kind }) => kind !== 'action'),
   ]);
-  const holds: Claim = { type: 'holds', key, startTs: Number(startTs), op, at: world.at };
+  const holds: WhyClaim = { type: 'holds', key, startTs: Number(startTs), op, at: world.at };
   return {
     question: t('Why is the key {key} locked?', { key: name }),
     answer: { ...root, claims: op === null ? [holds, NOT_KEPT] : [holds] },
@@ -400,7 +408,7 @@ function primaryWords(world: World, key: Bytes, own: LockRow): string {
   const primary = shown(own.primary);
   const stored = storedKey(world, 'txn', own.primary);
   const lock = key === own.primary ? own : stored?.lock;
-  const time = lock?.startTs === startTs ? lifeLeft(world, lock) : undefined;
+  const time = lock?.startTs === startTs ? timeToExpiry(world, lock) : undefined;
   if (time) return t('Its primary is {primary}, whose lock expires in {time}.', { primary, time });
   const written = stored?.writes.find((write) => write.startTs === startTs)?.writeType;
   const end = time === null ? 'expired' : written;
@@ -415,14 +423,15 @@ function primaryWords(world: World, key: Bytes, own: LockRow): string {
  * Describes the last read that the key's lock blocked, and any check that found the transaction's lock expired. If the
  * key is no longer locked, its most recent lock is used.
  */
-function blockedRead(asked: Asked, found: Findings): Root[] {
+function blockedRead(query: Query, found: KeyHistory): AnswerRoot[] {
   const { key, locks } = found;
   const lockTs = (lockIn(found) ?? locks.findLast(({ lock }) => lock !== null)?.lock)?.startTs;
   if (lockTs === undefined) return [];
-  const blocked = soFar(asked, 'mvcc/read-blocked', having({ key, lockTs })).at(-1);
-  return [blocked && rulingIn(asked, blocked), expiryOf(asked, lockTs, asked.world.at)].flatMap(
-    (root) => root ?? [],
-  );
+  const blocked = soFar(query, 'mvcc/read-blocked', having({ key, lockTs })).at(-1);
+  return [
+    blocked && decisionAnswer(query, blocked),
+    expiryOf(query, lockTs, query.world.at),
+  ].flatMap((root) => root ?? []);
 }
 
 // ---- the entries that changed a key --------------------------------------------------------------------------
@@ -454,32 +463,32 @@ interface LockChange extends Change {
 
 /** The records of a type up to the moment in question, oldest first. */
 function soFar<T extends LoomEvent['type']>(
-  asked: Asked,
+  query: Query,
   type: T,
   test?: (record: RecordOf<T>) => boolean,
 ): RecordOf<T>[] {
-  const { at, records } = asked.world;
-  return during(asked, type, { from: 0, to: at }, test).filter(({ n }) => n < records);
+  const { at, records } = query.world;
+  return during(query, type, { from: 0, to: at }, test).filter(({ n }) => n < records);
 }
 
 /**
  * Returns the writes to a key, oldest first. Writing the same value again counts as a write. A range delete counts only
  * if the key had a value.
  */
-function writesOf(asked: Asked, space: KeySpace, key: Bytes): KeyWrite[] {
+function writesOf(query: Query, space: KeySpace, key: Bytes): KeyWrite[] {
   let hasValue = false;
-  const all = space === 'raw' ? rawWrites(asked, key) : txnWrites(asked, key);
-  return changesOf(asked, boundOf(space, key), all).filter(({ loss, value, isRange }) => {
+  const all = space === 'raw' ? rawWrites(query, key) : txnWrites(query, key);
+  return changesOf(query, boundOf(space, key), all).filter(({ loss, value, isRange }) => {
     const isChange = hasValue || !isRange;
     if (loss === null) hasValue = value !== null;
     return isChange;
   });
 }
 
-function rawWrites(asked: Asked, key: Bytes): Omit<KeyWrite, 'loss'>[] {
-  const entries = soFar(asked, 'raftstore/entries-taken').flatMap(({ event }) => event.entries);
+function rawWrites(query: Query, key: Bytes): Omit<KeyWrite, 'loss'>[] {
+  const entries = soFar(query, 'raftstore/entries-taken').flatMap(({ event }) => event.entries);
   const contents = new Map(entries.map(({ digest, content }) => [digest, content]));
-  return soFar(asked, 'raftstore/applied').flatMap((applied) => {
+  return soFar(query, 'raftstore/applied').flatMap((applied) => {
     const content = applied.event.refused ? undefined : contents.get(applied.event.digest);
     const value = content && rawValueIn(content, key);
     const isRange = content?.type === 'delete-range';
@@ -497,14 +506,14 @@ function rawValueIn(content: EntryContent, key: Bytes): Bytes | null | undefined
   return content.space === 'raw' && isInRange(key, content) ? null : undefined;
 }
 
-function txnWrites(asked: Asked, key: Bytes): Omit<KeyWrite, 'loss'>[] {
+function txnWrites(query: Query, key: Bytes): Omit<KeyWrite, 'loss'>[] {
   // Skip rows with a GC fence, which are not new versions. A rollback sets the fence when it rewrites an old version
   // that has the same timestamp.
-  const rows = soFar(asked, 'mvcc/write-written', having({ key, gcFence: null }));
+  const rows = soFar(query, 'mvcc/write-written', having({ key, gcFence: null }));
   const versions = rows.filter(({ event }) => ['Put', 'Delete'].includes(event.writeType));
-  const values = soFar(asked, 'mvcc/value-written', having({ key }));
+  const values = soFar(query, 'mvcc/value-written', having({ key }));
   const long = new Map(values.map(({ event }) => [event.startTs, event.value]));
-  return withEntries(asked, [...versions, ...rangeDeletes(asked, key)], ({ event }) => {
+  return withEntries(query, [...versions, ...rangeDeletes(query, key)], ({ event }) => {
     if (event.type === 'mvcc/range-deleted') return { value: null, startTs: null, isRange: true };
     const { writeType, shortValue, startTs } = event;
     const value = writeType === 'Put' ? (shortValue ?? long.get(startTs)) : null;
@@ -516,31 +525,31 @@ function txnWrites(asked: Asked, key: Bytes): Omit<KeyWrite, 'loss'>[] {
  * Returns the changes to a key's lock, oldest first. Some only rewrite an existing lock, as happens on a heartbeat or
  * when a reader pushes the commit timestamp.
  */
-function lockChangesOf(asked: Asked, key: Bytes): LockChange[] {
+function lockChangesOf(query: Query, key: Bytes): LockChange[] {
   const records = [
-    ...soFar(asked, 'mvcc/lock-written', having({ key })),
-    ...soFar(asked, 'mvcc/lock-removed', having({ key })),
-    ...rangeDeletes(asked, key),
+    ...soFar(query, 'mvcc/lock-written', having({ key })),
+    ...soFar(query, 'mvcc/lock-removed', having({ key })),
+    ...rangeDeletes(query, key),
   ];
-  const changes = withEntries(asked, records, ({ event }) => ({
+  const changes = withEntries(query, records, ({ event }) => ({
     lock: event.type === 'mvcc/lock-written' ? event : null,
   }));
-  return changesOf(asked, boundOf('txn', key), changes);
+  return changesOf(query, boundOf('txn', key), changes);
 }
 
-const rangeDeletes = (asked: Asked, key: Bytes): RecordOf<'mvcc/range-deleted'>[] =>
-  soFar(asked, 'mvcc/range-deleted', ({ event }) => isInRange(key, event));
+const rangeDeletes = (query: Query, key: Bytes): RecordOf<'mvcc/range-deleted'>[] =>
+  soFar(query, 'mvcc/range-deleted', ({ event }) => isInRange(key, event));
 
 /**
  * Pairs each MVCC record with the log entry that caused it. A store reports an entry's rows just before it reports the
  * entry as applied, so that store's next `raftstore/applied` record is the match.
  */
 function withEntries<Row extends JournalRecord, Effect>(
-  asked: Asked,
+  query: Query,
   rows: readonly Row[],
   effectOf: (row: Row) => Effect,
 ): (Effect & { applied: Applied })[] {
-  const all = asked.records.ofType('raftstore/applied') as readonly Applied[];
+  const all = query.records.ofType('raftstore/applied') as readonly Applied[];
   return rows
     .toSorted((a, b) => a.n - b.n)
     .flatMap((row) => {
@@ -557,9 +566,9 @@ function withEntries<Row extends JournalRecord, Effect>(
  * Keeps one row per log entry, and marks the entries that an unsafe recovery lost. Duplicates arise because every
  * replica applies an entry, and may apply it again after a restart.
  */
-function changesOf<Row extends { applied: Applied }>(asked: Asked, bound: Bytes, rows: Row[]) {
+function changesOf<Row extends { applied: Applied }>(query: Query, bound: Bytes, rows: Row[]) {
   const seen = new Map<RegionId, Applied['event']>();
-  const losses = asked.world.recovery.losses.filter(({ keys }) => regionHolds(keys, bound));
+  const losses = query.world.recovery.losses.filter(({ keys }) => regionHolds(keys, bound));
   return rows.flatMap((row) => {
     const { region, index, term } = row.applied.event;
     const before = seen.get(region);
@@ -574,21 +583,21 @@ function changesOf<Row extends { applied: Applied }>(asked: Asked, bound: Bytes,
   });
 }
 
-const proposalOf = (asked: Asked, { at, event: { region, index, term } }: Applied) =>
-  last(asked, 'raftstore/proposed', at, having({ region, index, term }));
+const proposalOf = (query: Query, { at, event: { region, index, term } }: Applied) =>
+  last(query, 'raftstore/proposed', at, having({ region, index, term }));
 
 /**
  * Finds the RPC that produced this log entry, and returns its client, operation number and request type. Returns null
  * if the journal no longer has those records.
  */
-function callBehind(asked: Asked, applied: Applied) {
-  const proposed = proposalOf(asked, applied);
+function callBehind(query: Query, applied: Applied) {
+  const proposed = proposalOf(query, applied);
   if (proposed === null) return null;
   const { client, request } = proposed.event;
-  const message = callSent(asked, client, request, proposed)?.event.message;
+  const message = callSent(query, client, request, proposed)?.event.message;
   if (message === undefined || !('request' in message)) return null;
   const outside = request - outsideCall(0);
-  const op = outside >= 0 ? outside : operationOfCall(asked, client, request, proposed);
+  const op = outside >= 0 ? outside : operationOfCall(query, client, request, proposed);
   return op === null ? null : { client, op, does: message.request.type };
 }
 
@@ -604,7 +613,7 @@ function onlyOperation(records: readonly { event: { op: number } }[]): number | 
 /**
  * Returns the value that a request would write to the key: null for a delete, or undefined if it writes nothing there.
  */
-function wantedBy(request: ClientRequest, key: Bytes): Bytes | null | undefined {
+function valueWrittenBy(request: ClientRequest, key: Bytes): Bytes | null | undefined {
   if (request.type === 'batch-put') return request.pairs.findLast(([each]) => each === key)?.[1];
   if (request.type === 'batch-delete') return request.keys.includes(key) ? null : undefined;
   if (request.type === 'delete-range') return isInRange(key, request) ? null : undefined;
@@ -616,28 +625,33 @@ function wantedBy(request: ClientRequest, key: Bytes): Bytes | null | undefined 
  * Infers which operation made a write after the journal has dropped the write's messages. Returns null unless exactly
  * one operation matches.
  */
-function onlyAsker(asked: Asked, key: Bytes, { applied, value, startTs }: KeyWrite): number | null {
+function inferOperation(
+  query: Query,
+  key: Bytes,
+  { applied, value, startTs }: KeyWrite,
+): number | null {
   if (startTs !== null)
-    return onlyOperation(soFar(asked, 'client/txn-prewriting', having({ startTs })));
-  const client = proposalOf(asked, applied)?.event.client;
+    return onlyOperation(soFar(query, 'client/txn-prewriting', having({ startTs })));
+  const client = proposalOf(query, applied)?.event.client;
   const started = soFar(
-    asked,
+    query,
     'client/op-started',
     ({ n, id }) => id.node === client && n < applied.n,
   );
-  return onlyOperation(started.filter(({ event }) => wantedBy(event.request, key) === value));
+  return onlyOperation(started.filter(({ event }) => valueWrittenBy(event.request, key) === value));
 }
 
 /**
  * Whether the journal has the key's complete write history since the cluster was bootstrapped. Only then does finding
  * no write prove that the key was never written.
  */
-function isOnRecord(asked: Asked, space: KeySpace, key: Bytes): boolean {
-  if (!isWhole(asked) || soFar(asked, 'raftstore/store-bootstrapped').length === 0) return false;
+function isOnRecord(query: Query, space: KeySpace, key: Bytes): boolean {
+  if (!hasFullHistory(query) || soFar(query, 'raftstore/store-bootstrapped').length === 0)
+    return false;
   // The journal drops old records type by type, starting with the frequent types. So check that the records of entries
   // still reach back to the first election.
-  const taken = soFar(asked, 'raftstore/entries-taken');
-  if (taken[0]?.at !== soFar(asked, 'raft/became-leader')[0]?.at) return false;
+  const taken = soFar(query, 'raftstore/entries-taken');
+  if (taken[0]?.at !== soFar(query, 'raft/became-leader')[0]?.at) return false;
   const named = taken
     .flatMap(({ event }) => event.entries)
     .filter(({ content }) =>
@@ -645,7 +659,7 @@ function isOnRecord(asked: Asked, space: KeySpace, key: Bytes): boolean {
         ? writesIn(content).some(([each]) => each === key)
         : content.type === 'txn' && content.does === 'commit' && content.keys.includes(key),
     );
-  const applied = soFar(asked, 'raftstore/applied').filter(({ event }) => event.refused !== true);
+  const applied = soFar(query, 'raftstore/applied').filter(({ event }) => event.refused !== true);
   const [first] = applied;
   const isFromStart =
     !first ||
@@ -653,8 +667,8 @@ function isOnRecord(asked: Asked, space: KeySpace, key: Bytes): boolean {
       first.event.index === RAFT_INIT_LOG_INDEX + 1);
   // A commit may write just a Lock record, which leaves the value unchanged. Count write records of every type, so that
   // such a commit is not mistaken for a gap in the journal.
-  const rows = soFar(asked, 'mvcc/write-written', having({ key }));
-  const seen = withEntries(asked, rows, () => ({})).map((row) => row.applied.event.digest);
+  const rows = soFar(query, 'mvcc/write-written', having({ key }));
+  const seen = withEntries(query, rows, () => ({})).map((row) => row.applied.event.digest);
   const ran = new Set(applied.map(({ event }) => event.digest));
   return named.every(({ digest }) => isFromStart && (!ran.has(digest) || seen.includes(digest)));
 }

@@ -14,71 +14,71 @@ import {
   instantAt,
   last,
   next,
-  type Asked,
+  type Query,
   type RecordOf,
-  type Span,
+  type Interval,
 } from '../../../topics/journal/search.ts';
-import { heartbeatSpans, ttlAskedIn } from '../../../topics/trace/heartbeat-spans.ts';
+import { heartbeatSpans, requestedTtl } from '../../../topics/trace/heartbeat-spans.ts';
 import { timeOf } from '../../../topics/trace/spans.ts';
 import { txnOf } from '../../../topics/transactions/transaction.ts';
-import { ofKind, outcome, type Cause } from '../answer/cause.ts';
-import { clockTroubles, stopsOf, whyStopped } from '../causes/obstacles.ts';
-import { tally } from '../waits/costs.ts';
+import { ofKind, effectCause, type Cause } from '../answer/cause.ts';
+import { clockFaults, stopsOf, whyStopped } from '../causes/obstacles.ts';
+import { groupByTime } from '../waits/costs.ts';
 import { delaysIn, whyLocked, type Delay } from '../waits/delays.ts';
-import { awaitedKey, longestFirst } from '../waits/stretches.ts';
+import { awaitedKey, longestFirst } from '../waits/path-segments.ts';
 
 /** Heartbeats are sent every half TTL, so a much shorter delay cannot make a lock expire. */
-const LEAST_DELAY = microsOf(MANAGED_LOCK_TTL) / 8;
+const MIN_DELAY = microsOf(MANAGED_LOCK_TTL) / 8;
 
 /**
  * Explains why the transaction's primary lock had expired when `found` was recorded. A cause about its heartbeats comes
  * first, and has an `effect`.
  */
-export function whyExpired(asked: Asked, startTs: number, found: JournalRecord): Cause[] {
-  const heldUp = (span: Span): Cause[] => ofKind(whyLocked(asked, startTs, span), 'held-up');
+export function whyExpired(query: Query, startTs: number, found: JournalRecord): Cause[] {
+  const heldUp = (span: Interval): Cause[] => ofKind(whyLocked(query, startTs, span), 'held-up');
   const until = { from: 0, to: found.at };
-  const [locking] = during(asked, 'client/txn-locking', until, having({ startTs }));
+  const [locking] = during(query, 'client/txn-locking', until, having({ startTs }));
   const [first = null] = locking
     ? [locking]
-    : during(asked, 'client/txn-prewriting', until, having({ startTs }));
+    : during(query, 'client/txn-prewriting', until, having({ startTs }));
   if (first === null) return [];
   const client = first.id.node;
-  const span = { from: renewalOf(asked, startTs, found)?.at ?? first.at, to: found.at };
-  if (deathsIn(asked, client, { ...span, from: first.at }).length > 0)
+  const span = { from: renewalOf(query, startTs, found)?.at ?? first.at, to: found.at };
+  if (deathsIn(query, client, { ...span, from: first.at }).length > 0)
     return heldUp(instantAt(found.at));
   // A small optimistic transaction has no heartbeats. It must commit before its locks expire.
   const unrenewed = locking
-    ? [...lateHeartbeats(asked, locking, span), ...oldAge(asked, startTs, found)]
+    ? [...lateHeartbeats(query, locking, span), ...oldAge(query, startTs, found)]
     : [];
   const findings = [
-    () => (unrenewed.length > 0 ? [...unrenewed, ...longPauses(asked, client, span)] : []),
+    () => (unrenewed.length > 0 ? [...unrenewed, ...longPauses(query, client, span)] : []),
     () => heldUp(instantAt(found.at)),
-    () => longPauses(asked, client, span),
-    () => fastClock(asked, found, span),
+    () => longPauses(query, client, span),
+    () => fastClock(query, found, span),
     () => heldUp(span),
   ];
   return findings.reduce<Cause[]>((causes, find) => (causes.length > 0 ? causes : find()), []);
 }
 
 /** The first attempt of the last heartbeat that renewed the lock. The lock's TTL counts from roughly that time. */
-function renewalOf(asked: Asked, startTs: number, found: JournalRecord): JournalRecord | null {
-  const extended = last(asked, 'txn/ttl-extended', found, having({ startTs }));
+function renewalOf(query: Query, startTs: number, found: JournalRecord): JournalRecord | null {
+  const extended = last(query, 'txn/ttl-extended', found, having({ startTs }));
   if (extended === null) return null;
-  const since = { from: txnOf(asked.world, startTs)?.begunAt ?? 0, to: extended.at };
+  const since = { from: txnOf(query.world, startTs)?.begunAt ?? 0, to: extended.at };
   const isIt = (sent: RecordOf<'network/sent'>): boolean =>
-    ttlAskedIn(sent, startTs) === extended.event.ttl;
-  return during(asked, 'network/sent', since, isIt)[0] ?? extended;
+    requestedTtl(sent, startTs) === extended.event.ttl;
+  return during(query, 'network/sent', since, isIt)[0] ?? extended;
 }
 
 /** The kinds of delay that cost the heartbeats the most time, the longest first. */
 function lateHeartbeats(
-  asked: Asked,
+  query: Query,
   { id: { node: client }, event: { op, startTs } }: RecordOf<'client/txn-locking'>,
-  span: Span,
+  span: Interval,
 ): Cause[] {
-  const spans = heartbeatSpans(asked, { client, startTs }, span);
-  const kinds = tally(delaysIn(asked, op, { client, spans }), awaitedKey);
-  const least = Math.max(LEAST_DELAY, timeOf(kinds[0] ?? []) / 2);
+  const spans = heartbeatSpans(query, { client, startTs }, span);
+  const kinds = groupByTime(delaysIn(query, op, { client, spans }), awaitedKey);
+  const least = Math.max(MIN_DELAY, timeOf(kinds[0] ?? []) / 2);
   return kinds
     .filter((delays) => timeOf(delays) >= least)
     .map((delays) => {
@@ -87,7 +87,12 @@ function lateHeartbeats(
         longestFirst(delays)
           .slice(0, 2)
           .flatMap(({ cause }) => cause.because());
-      return outcome(['unrenewed', delay.cost], delay.cause.record, obstacleWords(delay), because);
+      return effectCause(
+        ['unrenewed', delay.cost],
+        delay.cause.record,
+        obstacleWords(delay),
+        because,
+      );
     });
 }
 
@@ -113,25 +118,25 @@ function obstacleWords({ cost, facts, client: id, node }: Delay): string {
   return t('the heartbeats that renew {client}’s lock did not succeed in time', { client });
 }
 
-function longPauses(asked: Asked, client: NodeId, span: Span): Cause[] {
-  return stopsOf(asked, client, span).flatMap((pause) => {
-    const resumed = next(asked, 'node/resumed', pause, having({ node: client }));
+function longPauses(query: Query, client: NodeId, span: Interval): Cause[] {
+  return stopsOf(query, client, span).flatMap((pause) => {
+    const resumed = next(query, 'node/resumed', pause, having({ node: client }));
     const time = Math.min(span.to, resumed?.at ?? span.to) - Math.max(span.from, pause.at);
-    return time < LEAST_DELAY ? [] : whyStopped(asked, pause, client);
+    return time < MIN_DELAY ? [] : whyStopped(query, pause, client);
   });
 }
 
-function oldAge({ world }: Asked, startTs: number, found: JournalRecord): Cause[] {
+function oldAge({ world }: Query, startTs: number, found: JournalRecord): Cause[] {
   const limit = microsOf(MAX_TXN_TTL);
   if (found.at - (txnOf(world, startTs)?.begunAt ?? found.at) <= limit) return [];
   const effect = t('a client stops renewing its locks once its transaction is {age} old', {
     age: duration(limit),
   });
-  return [outcome('unrenewed', found, effect, () => [])];
+  return [effectCause('unrenewed', found, effect, () => [])];
 }
 
-function fastClock(asked: Asked, found: JournalRecord, span: Span): Cause[] {
-  const skews = clockTroubles(asked, pdNode(asked.world), span);
+function fastClock(query: Query, found: JournalRecord, span: Interval): Cause[] {
+  const skews = clockFaults(query, pdNode(query.world), span);
   const effect = t('a lock’s time to live runs on PD’s clock');
-  return skews.length === 0 ? [] : [outcome('unrenewed', found, effect, () => skews)];
+  return skews.length === 0 ? [] : [effectCause('unrenewed', found, effect, () => skews)];
 }

@@ -2,53 +2,53 @@
 // it.
 
 import { t } from '../../../../language/translate.ts';
-import { callErrorWords, withSetback } from '../../../topics/clients/failure-words.ts';
+import { callErrorWords, withHiddenCause } from '../../../topics/clients/failure-words.ts';
 import { endedWords } from '../../../topics/clients/outcome-words.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';
-import { holdUpOf } from '../../../topics/clients/setback.ts';
-import { leaderOf, operation } from '../../../topics/cluster/questions.ts';
-import { during, having, type Asked } from '../../../topics/journal/search.ts';
+import { blockingCauseOf } from '../../../topics/clients/hidden-cause.ts';
+import { leaderOf, operation } from '../../../topics/cluster/selectors.ts';
+import { during, having, type Query } from '../../../topics/journal/search.ts';
 import type { Operation } from '../../../state/clients.ts';
 import { duration, nodeName, series } from '../../../state/format.ts';
 import { leavesOf } from '../../../topics/trace/parts.ts';
 import { lengthOf } from '../../../topics/trace/spans.ts';
 import type { TraceSpan } from '../../../topics/trace/trace.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
-import { answer, type Root } from '../answer/cause.ts';
-import type { Delay, Journey } from '../waits/delays.ts';
-import { handled } from '../causes/requests.ts';
+import { answer, type AnswerRoot } from '../answer/cause.ts';
+import type { Delay, TracedOp } from '../waits/delays.ts';
+import { handlingRecords } from '../causes/requests.ts';
 import { entryProgress } from '../replicas/entry.ts';
 import { journeyCauses } from './failures.ts';
 import { howRead, servingsOf } from './servers.ts';
-import { was, type Claim } from '../answer/claims.ts';
-import { stateBehind } from '../../../topics/raft/past-state.ts';
-import { electionRuling } from '../causes/election-ruling.ts';
-import { obstaclesTo } from '../causes/rulings.ts';
-import { isHop } from '../waits/stretches.ts';
+import { wasClaim, type WhyClaim } from '../answer/claims.ts';
+import { stateAtRecord } from '../../../topics/raft/past-state.ts';
+import { electionDecision } from '../causes/election-decision.ts';
+import { obstaclesTo } from '../causes/rule-decisions.ts';
+import { isHop } from '../waits/path-segments.ts';
 
-export function operationDetails(asked: Asked, journey: Journey): Root[] {
+export function operationDetails(query: Query, journey: TracedOp): AnswerRoot[] {
   const { op, client, ended, trace } = journey;
-  const found = operation(asked.world, op);
+  const found = operation(query.world, op);
   const sentence =
     ended === null
-      ? openWords(asked, journey, found)
+      ? openWords(query, journey, found)
       : endedSentence(found ?? { ...ended.event, client, unseen: [] });
   const time = ended === null ? 0 : lengthOf(trace);
   const took = answer(null, t('The operation took {time}.', { time: duration(time) }));
-  const root = answer(ended, sentence, () => journeyCauses(asked, journey));
+  const root = answer(ended, sentence, () => journeyCauses(query, journey));
   const { fallback } = found ?? {};
   const servers = fallback === undefined ? [] : [fallback.store, ...(fallback.others ?? [])];
-  const claims = servers.map((store): Claim => ({ type: 'served', op, store, way: null }));
+  const claims = servers.map((store): WhyClaim => ({ type: 'served', op, store, way: null }));
   // The sentence may mention a rejection that is not on the operation's critical path. Add a claim about the rejecting
   // replica's state, so that tests can check that part of the sentence too.
   const isAsked = having({ client, region: fallback?.region }, fallback?.asked);
-  for (const refused of during(asked, 'raftstore/request-refused', trace, isAsked))
-    claims.push(was(stateBehind(asked, refused)));
+  for (const refused of during(query, 'raftstore/request-refused', trace, isAsked))
+    claims.push(wasClaim(stateAtRecord(query, refused)));
   return [
     { ...root, claims },
-    ...obstaclesTo(asked, journey),
-    ...awaitedElection(asked, journey),
-    ...howServed(asked, journey),
+    ...obstaclesTo(query, journey),
+    ...awaitedElection(query, journey),
+    ...howServed(query, journey),
     ...(time === 0 ? [] : [took]),
   ];
 }
@@ -57,27 +57,27 @@ export function operationDetails(asked: Asked, journey: Journey): Root[] {
  * Returns the causes that the caller searches for the rule responsible for a delay. They include how the store served
  * the operation only if the delay was a wait for replication.
  */
-export function groundsOf(asked: Asked, journey: Journey, delay: Delay): Root[] {
+export function reasonsOf(query: Query, journey: TracedOp, delay: Delay): AnswerRoot[] {
   const { cost, cause, node, nodes, client, facts } = delay;
-  if (cost === 'leader') return [...awaitedElection(asked, journey), cause];
+  if (cost === 'leader') return [...awaitedElection(query, journey), cause];
   const isAmongReplicas = isHop(delay) && facts.region !== undefined && !nodes.includes(client);
   const isFollowerPaused = cost === 'paused' && nodes[0] !== client && nodes[0] !== node;
   const isReplicating = cost === 'majority' || isAmongReplicas || isFollowerPaused;
-  return isReplicating ? [...howServed(asked, journey), cause] : [cause];
+  return isReplicating ? [...howServed(query, journey), cause] : [cause];
 }
 
 /** Explains the election that an unfinished operation is waiting for, if its Region has no leader. */
-function awaitedElection(asked: Asked, { op, ended }: Journey): Root[] {
-  const region = operation(asked.world, op)?.region ?? null;
-  if (ended !== null || region === null || leaderOf(asked.world, region) !== null) return [];
-  const ruling = electionRuling(asked, region);
-  return ruling === null ? [] : [ruling];
+function awaitedElection(query: Query, { op, ended }: TracedOp): AnswerRoot[] {
+  const region = operation(query.world, op)?.region ?? null;
+  if (ended !== null || region === null || leaderOf(query.world, region) !== null) return [];
+  const ruleAnswer = electionDecision(query, region);
+  return ruleAnswer === null ? [] : [ruleAnswer];
 }
 
 const named = ({ label, where }: TraceSpan): string =>
   where === '' ? label : t('{label} ({where})', { label, where });
 
-function openWords({ world }: Asked, journey: Journey, found: Operation | null): string {
+function openWords({ world }: Query, journey: TracedOp, found: Operation | null): string {
   const { op, started, death, trace, calls } = journey;
   const backoff = found?.waiting ?? null;
   const steps = [...calls.slice(-1).filter(({ isOpen }) => isOpen), ...leavesOf(trace).slice(-1)];
@@ -99,7 +99,7 @@ function openWords({ world }: Asked, journey: Journey, found: Operation | null):
         ? asking
         : t('{asking}. It is now at: {step}', { asking, step: series(steps.map(named)) });
   return asSentence(
-    withSetback(statement, found && holdUpOf(world, found, backoff?.error ?? null)),
+    withHiddenCause(statement, found && blockingCauseOf(world, found, backoff?.error ?? null)),
   );
 }
 
@@ -117,23 +117,23 @@ export function endedSentence(found: Ended): string {
     setback: isApart ? null : setback,
   });
   const statement = t('Operation {op}: {result}', { op, result });
-  return asSentence(withSetback(statement, isApart ? setback : null));
+  return asSentence(withHiddenCause(statement, isApart ? setback : null));
 }
 
 /** Describes how a store handled the operation: the log entry that a write became, or how a read was served. */
-function howServed(asked: Asked, journey: Journey): Root[] {
+function howServed(query: Query, journey: TracedOp): AnswerRoot[] {
   const { op, ended, calls } = journey;
-  const servings = servingsOf(asked, journey);
-  const reads = servings.map((serving) => howRead(asked, serving, servings.length > 1));
-  if (operation(asked.world, op)?.used !== undefined) return reads;
+  const servings = servingsOf(query, journey);
+  const reads = servings.map((serving) => howRead(query, serving, servings.length > 1));
+  if (operation(query.world, op)?.used !== undefined) return reads;
   const call = calls.at(-1);
   // Describe the entry only if the call succeeded or is still waiting. Otherwise, another leader's entry may have taken
   // its index by now.
   if (call === undefined || call.kind === 'failed' || journey.started.event.request.type === 'gc')
     return [];
   if (ended === null ? !call.isOpen : ended.event.outcome.status !== 'ok') return [];
-  const proposed = handled(asked, [call], 'raftstore/proposed').at(-1);
-  if (proposed !== undefined) return [entryProgress(asked, proposed.event)];
+  const proposed = handlingRecords(query, [call], 'raftstore/proposed').at(-1);
+  if (proposed !== undefined) return [entryProgress(query, proposed.event)];
   // A store also reads data before each step of a transaction, such as a prewrite. That internal read does not explain
   // the step, so it is left out.
   return ['read', 'write'].includes(call.kind) ? reads : [];

@@ -5,8 +5,8 @@ import { t } from '../../../../language/translate.ts';
 import { sameId } from '../../../../sim/record-id.ts';
 import type { ClientRequest } from '../../../../tikv/client/request.ts';
 import { nodeName, shown } from '../../../state/format.ts';
-import type { Journey } from '../waits/delays.ts';
-import { handled } from '../causes/requests.ts';
+import type { TracedOp } from '../waits/delays.ts';
+import { handlingRecords } from '../causes/requests.ts';
 import {
   isOverturned,
   judgedHarm,
@@ -14,7 +14,7 @@ import {
   overwriteOf,
   type Harm,
 } from '../blame/rule-causes.ts';
-import { during, having, last, type Asked, type RecordOf } from '../../../topics/journal/search.ts';
+import { during, having, last, type Query, type RecordOf } from '../../../topics/journal/search.ts';
 
 type Ended = RecordOf<'client/op-ended'>;
 
@@ -22,20 +22,20 @@ interface OperationHarm extends Harm {
   readonly question: string | null;
 }
 
-export function harmTo(asked: Asked, journey: Journey): OperationHarm | null {
+export function harmTo(query: Query, journey: TracedOp): OperationHarm | null {
   const { ended } = journey;
   const own =
-    ended === null ? null : (lostWrite(asked, journey, ended) ?? oldValue(asked, journey, ended));
+    ended === null ? null : (lostWrite(query, journey, ended) ?? oldValue(query, journey, ended));
   if (own !== null) return own;
-  const judged = judgedFor(asked, journey) ?? servedWrongly(asked, journey);
+  const judged = judgedFor(query, journey) ?? servedWrongly(query, journey);
   return judged && { ...judged, question: null };
 }
 
-function lostWrite(asked: Asked, { calls }: Journey, ended: Ended): OperationHarm | null {
+function lostWrite(query: Query, { calls }: TracedOp, ended: Ended): OperationHarm | null {
   const { outcome, request } = ended.event;
   if (outcome.status !== 'ok' || !isRawWrite(request)) return null;
-  const proposed = handled(asked, calls, 'raftstore/proposed').at(-1);
-  const record = proposed === undefined ? null : overwriteOf(asked, proposed);
+  const proposed = handlingRecords(query, calls, 'raftstore/proposed').at(-1);
+  const record = proposed === undefined ? null : overwriteOf(query, proposed);
   if (record === null) return null;
   const effect = t('{store} overwrote this confirmed write', { store: nodeName(record.id.node) });
   return { question: t('Why was this write lost?'), effect, record };
@@ -45,22 +45,22 @@ const isRawWrite = ({ type }: ClientRequest): boolean =>
   ['put', 'delete', 'cas', 'batch-put', 'batch-delete', 'delete-range'].includes(type);
 
 /** Detects a raw read that missed its key's last confirmed write, although no other write could have followed it. */
-function oldValue(asked: Asked, { trace: span }: Journey, ended: Ended): OperationHarm | null {
+function oldValue(query: Query, { trace: span }: TracedOp, ended: Ended): OperationHarm | null {
   const { request, outcome } = ended.event;
   if (request.type !== 'get' || outcome.status !== 'ok' || outcome.result.type !== 'get')
     return null;
   const { key } = request;
   const mayWrite = (each: ClientRequest): boolean =>
     isRawWrite(each) && (!('key' in each) || each.key === key);
-  const written = last(asked, 'client/op-ended', span.from, ({ event }) => mayWrite(event.request));
+  const written = last(query, 'client/op-ended', span.from, ({ event }) => mayWrite(event.request));
   const put = written?.event.request;
   if (written?.event.outcome.status !== 'ok' || put?.type !== 'put') return null;
   if (put.value === outcome.result.value) return null;
-  const since = last(asked, 'client/op-started', written, having({ op: written.event.op }))?.at;
+  const since = last(query, 'client/op-started', written, having({ op: written.event.op }))?.at;
   const isOver = (op: number): boolean =>
-    last(asked, 'client/op-ended', since ?? 0, having({ op }))?.event.outcome.status === 'ok';
+    last(query, 'client/op-ended', since ?? 0, having({ op }))?.event.outcome.status === 'ok';
   const rivals = during(
-    asked,
+    query,
     'client/op-started',
     { from: 0, to: span.to },
     ({ event }) => event.op !== written.event.op && mayWrite(event.request) && !isOver(event.op),
@@ -78,17 +78,17 @@ function oldValue(asked: Asked, { trace: span }: Journey, ended: Ended): Operati
   };
 }
 
-const readsOf = (asked: Asked, { calls }: Journey): RecordOf<'raftstore/read-served'>[] =>
-  handled(asked, calls, 'raftstore/read-served');
+const readsOf = (query: Query, { calls }: TracedOp): RecordOf<'raftstore/read-served'>[] =>
+  handlingRecords(query, calls, 'raftstore/read-served');
 
-function judgedFor(asked: Asked, journey: Journey): Harm | null {
-  if (asked.violations === undefined || asked.violations.length === 0) return null;
+function judgedFor(query: Query, journey: TracedOp): Harm | null {
+  if (query.violations === undefined || query.violations.length === 0) return null;
   const { op, client, trace: span, ended, calls } = journey;
-  const entries = handled(asked, calls, 'raftstore/proposed');
-  const records = [ended, ...entries, ...readsOf(asked, journey)];
-  const startTs = transactionOf(asked, journey);
-  return judgedHarm(asked, (violation) => {
-    const event = asked.records.numbered(violation.record)?.event;
+  const entries = handlingRecords(query, calls, 'raftstore/proposed');
+  const records = [ended, ...entries, ...readsOf(query, journey)];
+  const startTs = transactionOf(query, journey);
+  return judgedHarm(query, (violation) => {
+    const event = query.records.numbered(violation.record)?.event;
     const isOwn = event !== undefined && 'op' in event && event.op === op;
     const isMeanwhile = violation.at >= span.from;
     return (
@@ -103,15 +103,18 @@ function judgedFor(asked: Asked, journey: Journey): Harm | null {
   });
 }
 
-function transactionOf(asked: Asked, { op, client, trace: span, started }: Journey): number | null {
-  const begun = last(asked, 'client/txn-begun', span.to, ({ id }) => id.node === client);
+function transactionOf(
+  query: Query,
+  { op, client, trace: span, started }: TracedOp,
+): number | null {
+  const begun = last(query, 'client/txn-begun', span.to, ({ id }) => id.node === client);
   const type = started.event.request.type;
   const isInside = /^(?:txn-|commit|lock|insert)/.test(type);
   return begun !== null && (begun.event.op === op || isInside) ? begun.event.startTs : null;
 }
 
-function servedWrongly(asked: Asked, journey: Journey): Harm | null {
-  const record = readsOf(asked, journey).find(isOverturned);
+function servedWrongly(query: Query, journey: TracedOp): Harm | null {
+  const record = readsOf(query, journey).find(isOverturned);
   if (record === undefined) return null;
   const store = nodeName(record.id.node);
   return { record, effect: t('{store} answered a read that it should have refused', { store }) };

@@ -2,18 +2,18 @@
 
 import { t } from '../../../../language/translate.ts';
 import { endedHeadline } from '../../../topics/clients/outcome-words.ts';
-import { during, having, instantAt, type Asked } from '../../../topics/journal/search.ts';
+import { during, having, instantAt, type Query } from '../../../topics/journal/search.ts';
 import { nameIn, nodeName } from '../../../state/format.ts';
 import { isRefusal } from '../../../topics/journal/calls.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
-import { stepAt, stepNow, stepOf } from '../blame/brief-steps.ts';
-import type { BriefStep } from '../answer/brief.ts';
+import { stepAt, stepNow, stepOf } from '../blame/summary-steps.ts';
+import type { SummaryStep } from '../answer/summary.ts';
 import type { CauseKind } from '../answer/cause.ts';
-import type { Delay, Journey } from '../waits/delays.ts';
-import { handled } from '../causes/requests.ts';
+import type { Delay, TracedOp } from '../waits/delays.ts';
+import { handlingRecords } from '../causes/requests.ts';
 import { treeOf } from '../answer/chain.ts';
 import { servingsOf } from './servers.ts';
-import { was } from '../answer/claims.ts';
+import { wasClaim } from '../answer/claims.ts';
 
 const REPLIES: Readonly<Partial<Record<string, () => string>>> = {
   NotLeader: () => t('“I am not the leader.”'),
@@ -35,25 +35,25 @@ const REPLIES: Readonly<Partial<Record<string, () => string>>> = {
 
 /** Returns the step that shows the first sign of this delay, such as a rejected or unanswered request. */
 export function symptomOf(
-  asked: Asked,
-  { calls, client: id }: Journey,
+  query: Query,
+  { calls, client: id }: TracedOp,
   delay: Delay,
-): BriefStep | null {
+): SummaryStep | null {
   // An attempt is known to be wasted only at its end, when the client starts over.
   const restart =
-    delay.cost === 'conflict' ? asked.records.numbered(delay.facts.record ?? -1) : null;
+    delay.cost === 'conflict' ? query.records.numbered(delay.facts.record ?? -1) : null;
   if (restart !== null) return stepOf({ ...delay.cause, record: restart });
   const own = calls.filter(({ from, to }) => from < delay.to && to > delay.from);
   const isRetried = own.some(({ kind }) => kind === 'failed');
   // Prefer a call that was rejected or timed out, which says more than one that found the store unreachable.
   const call =
     own.find(({ facts: { error } }) => error !== undefined && error !== 'unreachable') ?? own[0];
-  const sent = asked.records.numbered(call?.n ?? -1);
+  const sent = query.records.numbered(call?.n ?? -1);
   const isOwn = delay.cost === 'lock' || delay.cost === 'conflict';
   if (call === undefined || sent === null || !isRetried || isOwn) return stepOf(delay.cause);
-  const [refusal] = handled(asked, [call], 'raftstore/request-refused');
+  const [refusal] = handlingRecords(query, [call], 'raftstore/request-refused');
   const [, to = id] = call.nodes;
-  const node = nameIn(asked.world, to);
+  const node = nameIn(query.world, to);
   const client = nodeName(id);
   const { error = 'timed-out', was: past, hidden } = call.facts;
   const isAnswered = isRefusal(error);
@@ -74,12 +74,12 @@ export function symptomOf(
   return {
     ...stepAt(isAnswered ? (refusal ?? sent) : sent, sentence),
     exchange,
-    ...(past && { claims: [was(past)] }),
+    ...(past && { claims: [wasClaim(past)] }),
   };
 }
 
-export function servedStep(asked: Asked, journey: Journey): BriefStep | null {
-  const serving = servingsOf(asked, journey).at(-1);
+export function servedStep(query: Query, journey: TracedOp): SummaryStep | null {
+  const serving = servingsOf(query, journey).at(-1);
   if (serving === undefined) return null;
   const { read, way, claim } = serving;
   const sentence = t(
@@ -90,7 +90,7 @@ export function servedStep(asked: Asked, journey: Journey): BriefStep | null {
 }
 
 /** The kinds of causes that can be turning points, because they happen at one moment instead of covering a period. */
-const TURNS: readonly CauseKind[] = [
+const TURNING_POINTS: readonly CauseKind[] = [
   'elected',
   'campaign',
   'stepped-down',
@@ -107,23 +107,27 @@ const TURNS: readonly CauseKind[] = [
 ];
 
 /** Returns the steps for the key events of a wait, such as an election or a crash, the most informative first. */
-export function turnsOf(asked: Asked, journey: Journey, delay: Delay | null): BriefStep[] {
+export function turningPointsOf(
+  query: Query,
+  journey: TracedOp,
+  delay: Delay | null,
+): SummaryStep[] {
   const own = treeOf(delay === null ? [] : [delay.cause]).map(({ cause }) => cause);
   const others = [...journey.delays.map((each) => each.cause), ...journey.causes].filter(
     ({ kind }) => kind !== 'committed' || !delay?.gap,
   );
   const turns = [own, others].flatMap((causes) =>
-    TURNS.flatMap((kind) => causes.find((cause) => cause.kind === kind) ?? []),
+    TURNING_POINTS.flatMap((kind) => causes.find((cause) => cause.kind === kind) ?? []),
   );
-  return [...turns.map(stepOf), ...lockEnd(asked, journey, delay)];
+  return [...turns.map(stepOf), ...lockEnd(query, journey, delay)];
 }
 
-function lockEnd(asked: Asked, { op, client }: Journey, delay: Delay | null): BriefStep[] {
+function lockEnd(query: Query, { op, client }: TracedOp, delay: Delay | null): SummaryStep[] {
   const key = delay?.facts.lock?.key;
   if (delay === null || key === undefined) return [];
-  const settled = during(asked, 'client/lock-settled', delay, having({ op })).at(-1);
+  const settled = during(query, 'client/lock-settled', delay, having({ op })).at(-1);
   if (settled === undefined || settled.event.status === 'alive') {
-    const ends = during(asked, 'txn/lock-wait-ended', instantAt(delay.to), having({ key }));
+    const ends = during(query, 'txn/lock-wait-ended', instantAt(delay.to), having({ key }));
     const ended = ends.find(({ event }) => ['released', 'resumed'].includes(event.reason));
     return ended === undefined ? [] : [stepAt(ended, t('The lock was released.'))];
   }
@@ -145,12 +149,12 @@ function lockEnd(asked: Asked, { op, client }: Journey, delay: Delay | null): Br
 }
 
 /** Returns the summary's last step. With `isAboutTime`, a success after retries says which attempt worked. */
-export function endOf(asked: Asked, journey: Journey, isAboutTime = false): BriefStep {
+export function endStepOf(query: Query, journey: TracedOp, isAboutTime = false): SummaryStep {
   const { ended, death, calls } = journey;
   const client = nodeName(journey.client);
   if (death !== null) return stepAt(death, t('{client} died without an answer.', { client }));
   if (ended === null)
-    return stepNow(asked, t('{client} is still waiting.', { client }), journey.client);
+    return stepNow(query, t('{client} is still waiting.', { client }), journey.client);
   const { request, outcome } = ended.event;
   const attempt = calls.filter(({ facts }) => facts.region !== undefined).length;
   const isSingle = ['put', 'get', 'delete', 'cas'].includes(request.type);

@@ -2,49 +2,60 @@
 
 import { t } from '../../../../language/translate.ts';
 import { clock, nodeName } from '../../../state/format.ts';
-import { operation } from '../../../topics/cluster/questions.ts';
-import { during, having, last, type Asked, type RecordOf } from '../../../topics/journal/search.ts';
-import { stateBehind, regionAt } from '../../../topics/raft/past-state.ts';
-import { readWay, type ReadWay } from '../../../topics/cluster/replica-state.ts';
-import { answer, cause, claiming, decided, type Cause, type Root } from '../answer/cause.ts';
-import type { Claim } from '../answer/claims.ts';
-import { handled } from '../causes/requests.ts';
-import type { Journey } from '../waits/delays.ts';
+import { operation } from '../../../topics/cluster/selectors.ts';
+import { during, having, last, type Query, type RecordOf } from '../../../topics/journal/search.ts';
+import { stateAtRecord, regionAt } from '../../../topics/raft/past-state.ts';
+import { readMethodOf, type ReadMethod } from '../../../topics/cluster/replica-state.ts';
+import {
+  answer,
+  cause,
+  withClaims,
+  verdictAnswer,
+  type Cause,
+  type AnswerRoot,
+} from '../answer/cause.ts';
+import type { WhyClaim } from '../answer/claims.ts';
+import { handlingRecords } from '../causes/requests.ts';
+import type { TracedOp } from '../waits/delays.ts';
 import { zoneOf } from '../../../topics/cluster/zone.ts';
 import { withZonesAt } from '../causes/past-zones.ts';
-import { silence } from '../causes/obstacles.ts';
+import { whySilent } from '../causes/obstacles.ts';
 import { storeNode, type Micros } from '../../../../tikv/ids.ts';
 import { decisionOf, impliedDecision } from '../../../topics/rules/decisions.ts';
 
-export interface Serving {
+export interface ServedRead {
   readonly read: RecordOf<'raftstore/read-served'>;
-  readonly way: ReadWay;
-  readonly claim: Claim;
+  readonly way: ReadMethod;
+  readonly claim: WhyClaim;
 }
 
 /**
  * Returns how the read was served by each store whose response the client used, oldest first. If the `World` does not
  * say which responses were used, this assumes that it was the response to the last call.
  */
-export function servingsOf(asked: Asked, { op, client, calls, trace }: Journey): Serving[] {
-  const used = operation(asked.world, op)?.used?.map(({ call }) => call);
+export function servingsOf(query: Query, { op, client, calls, trace }: TracedOp): ServedRead[] {
+  const used = operation(query.world, op)?.used?.map(({ call }) => call);
   const reads =
     used === undefined
-      ? handled(
-          asked,
+      ? handlingRecords(
+          query,
           calls.filter(({ kind }) => kind !== 'lookup').slice(-1),
           'raftstore/read-served',
         )
-      : during(asked, 'raftstore/read-served', trace, having({ client })).filter(({ event }) =>
+      : during(query, 'raftstore/read-served', trace, having({ client })).filter(({ event }) =>
           used.includes(event.request),
         );
   return [...new Map(reads.map((read) => [read.id.node, read])).values()].map((read) => {
-    const way = readWay(read.event.path, stateBehind(asked, read).state);
+    const way = readMethodOf(read.event.path, stateAtRecord(query, read).state);
     return { read, way, claim: { type: 'served', op, store: read.id.node, way } };
   });
 }
 
-export function howRead(asked: Asked, { read, way, claim }: Serving, isPart: boolean): Root {
+export function howRead(
+  query: Query,
+  { read, way, claim }: ServedRead,
+  isPart: boolean,
+): AnswerRoot {
   const { readIndex: index, region } = read.event;
   const statement = t(
     '{store} answered {isPart, select, true {for Region {region}} other {it}} at {time} with everything up to entry {index}, {way, select, stale {as a stale read, without asking any other node} local {from its lease, which ends before its followers’ election timeouts do} follower {as a follower, after its leader had told it how far to apply} learner {as a learner, after its leader had told it how far to apply} other {after checking that it was still the leader}}',
@@ -52,11 +63,11 @@ export function howRead(asked: Asked, { read, way, claim }: Serving, isPart: boo
   );
   const confirmed =
     way === 'confirmed'
-      ? last(asked, 'raft/read-index-confirmed', read, having({ region, index }, read.id.node))
+      ? last(query, 'raft/read-index-confirmed', read, having({ region, index }, read.id.node))
       : null;
   const decision = confirmed
-    ? decisionOf(asked, confirmed, confirmed.event.verdict)
-    : impliedDecision(asked, read);
+    ? decisionOf(query, confirmed, confirmed.event.verdict)
+    : impliedDecision(query, read);
   // If the read rule was switched off or replaced, the store may have answered without a lease and without confirming
   // its leadership. Use a sentence that mentions neither.
   if (decision?.override && way !== 'stale') {
@@ -65,17 +76,17 @@ export function howRead(asked: Asked, { read, way, claim }: Serving, isPart: boo
       time: clock(read.at),
       index,
     });
-    return claiming({ ...answer(read, sentence), decision }, claim);
+    return withClaims({ ...answer(read, sentence), decision }, claim);
   }
-  const root = decided(asked, read, statement, confirmed?.event.verdict ?? null);
-  return claiming({ ...root, decision }, claim);
+  const root = verdictAnswer(query, read, statement, confirmed?.event.verdict ?? null);
+  return withClaims({ ...root, decision }, claim);
 }
 
 /**
  * Explains why a read that could use any replica skipped one of them. Either that replica was not ready, or the client
  * was avoiding its store.
  */
-export function detourOf(asked: Asked, journey: Journey): Cause | null {
+export function detourOf(query: Query, journey: TracedOp): Cause | null {
   const { client, started, calls, causes } = journey;
   const { request } = started.event;
   if (!('read' in request) || !request.read || !('store' in request.read)) return null;
@@ -83,25 +94,25 @@ export function detourOf(asked: Asked, journey: Journey): Cause | null {
   if (early !== undefined) return causes.find(({ record }) => record.n === early.n) ?? null;
   const call = calls.find(({ facts }) => facts.region !== undefined);
   if (call?.facts.region === undefined || request.read.store !== null) return null;
-  const world = withZonesAt(asked, call.from);
+  const world = withZonesAt(query, call.from);
   const isNear = (node: string): boolean => zoneOf(world, node) === zoneOf(world, client);
   const [, chosen = ''] = call.nodes;
   if (zoneOf(world, client) === null || isNear(chosen)) return null;
-  const booted = last(asked, 'node/booted', started, having({ node: client }));
+  const booted = last(query, 'node/booted', started, having({ node: client }));
   const avoided = (
-    regionAt(asked, { store: chosen, region: call.facts.region }, call.from)?.peers ?? []
+    regionAt(query, { store: chosen, region: call.facts.region }, call.from)?.peers ?? []
   )
     .filter(({ storeId }) => isNear(storeNode(storeId)))
     .map(({ storeId }) =>
-      last(asked, 'client/store-avoided', call.from, having({ store: storeId }, client)),
+      last(query, 'client/store-avoided', call.from, having({ store: storeId }, client)),
     )
     .find((each) => each?.event.isAvoided && each.n > (booted?.n ?? -1));
-  return avoided ? avoidance(asked, avoided, call.from) : null;
+  return avoided ? avoidance(query, avoided, call.from) : null;
 }
 
 /** Explains why a client was still avoiding an unresponsive store at the time `at`. */
 export function avoidance(
-  asked: Asked,
+  query: Query,
   avoided: RecordOf<'client/store-avoided'>,
   at: Micros,
 ): Cause {
@@ -115,7 +126,7 @@ export function avoidance(
     client: nodeName(client),
     store: nodeName(store),
   });
-  const because = (): Cause[] => silence(asked, client, store, { from: avoided.at, to: at });
+  const because = (): Cause[] => whySilent(query, client, store, { from: avoided.at, to: at });
   return {
     ...cause('fact', avoided, sentence, because),
     effect,

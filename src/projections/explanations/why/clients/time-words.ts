@@ -2,12 +2,12 @@
 
 import { t } from '../../../../language/translate.ts';
 import { zoneIn, zoneTiming } from '../../../../sim/geography.ts';
-import type { Asked } from '../../../topics/journal/search.ts';
+import type { Query } from '../../../topics/journal/search.ts';
 import { counted, duration, listed, nodeName, seconds } from '../../../state/format.ts';
 import { callsIn, leavesOf, partsOf } from '../../../topics/trace/parts.ts';
 import { lengthOf, timeOf } from '../../../topics/trace/spans.ts';
 import type { Trace } from '../../../topics/trace/trace.ts';
-import type { Journey } from '../waits/delays.ts';
+import type { TracedOp } from '../waits/delays.ts';
 import { withZonesAt } from '../causes/past-zones.ts';
 import { servingsOf } from './servers.ts';
 
@@ -29,11 +29,11 @@ export function shareWords(trace: Trace): string {
 }
 
 /** Reports the time spent on messages between zones, counting only those that took no longer than the distance explains. */
-export function distanceWords(asked: Asked, trace: Trace): string[] {
+export function distanceWords(query: Query, trace: Trace): string[] {
   const crossings = leavesOf(trace).flatMap(({ kind, from, to, nodes, n }) => {
     // A message inside a wait is attributed to that wait, but it travels the same distance.
     if (kind === 'wait' || nodes.length < 2) return [];
-    const { geography } = withZonesAt(asked, from, n);
+    const { geography } = withZonesAt(query, from, n);
     const [a, b = null] = nodes.flatMap((node) => zoneIn(geography, node) ?? []).toSorted();
     if (a === undefined || a === b) return [];
     const { latency = 0, jitter = 0 } = zoneTiming(geography, a, b) ?? {};
@@ -70,11 +70,11 @@ export function roundTripWords(trace: Trace): string[] {
 
 const OUTDATED = new Set(['EpochNotMatch', 'NotLeader', 'KeyNotInRegion', 'RegionNotFound']);
 
-export const hasReplicated = ({ trace }: Journey): boolean =>
+export const hasReplicated = ({ trace }: TracedOp): boolean =>
   leavesOf(trace).some(({ facts }) => facts.index !== undefined);
 
 /** Describes an operation that had no delays. Returns null if it made several calls to stores, or a failed call. */
-export function calmWords(asked: Asked, journey: Journey): string | null {
+export function undelayedWords(query: Query, journey: TracedOp): string | null {
   const { ended, calls } = journey;
   const client = nodeName(journey.client);
   if (calls.some(({ kind }) => kind === 'failed')) return null;
@@ -91,7 +91,7 @@ export function calmWords(asked: Asked, journey: Journey): string | null {
   const store = nodeName(only.nodes[1] ?? '');
   if (hasReplicated(journey))
     return t('Nothing went wrong: {store} had to get it onto a majority of the disks', { store });
-  const way = servingsOf(asked, journey).at(-1)?.way;
+  const way = servingsOf(query, journey).at(-1)?.way;
   if (way === undefined) return null;
   return t(
     'Nothing went wrong: {store} {way, select, stale {answered alone, from its own data} local {answered at once, under its lease} confirmed {had to confirm that it is still the leader} other {had to ask its leader how far to apply}}',

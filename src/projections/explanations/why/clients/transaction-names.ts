@@ -3,12 +3,12 @@
 import { t } from '../../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import { listed, nodeName } from '../../../state/format.ts';
-import type { Transaction } from '../../../state/mvcc.ts';
-import { operation } from '../../../topics/cluster/questions.ts';
-import { during, instantAt, type Asked } from '../../../topics/journal/search.ts';
+import type { TrackedTxn } from '../../../state/mvcc.ts';
+import { operation } from '../../../topics/cluster/selectors.ts';
+import { during, instantAt, type Query } from '../../../topics/journal/search.ts';
 import { txnOf } from '../../../topics/transactions/transaction.ts';
-import type { Brief } from '../answer/brief.ts';
-import type { Step } from '../answer/chain.ts';
+import type { WhySummary } from '../answer/summary.ts';
+import type { ChainStep } from '../answer/chain.ts';
 
 /** A longer list would bury the answer. The summary's clients come first, so they are always included. */
 const NAMED_MAX = 4;
@@ -21,17 +21,21 @@ interface Citation {
 }
 
 /** Adds a sentence that names the transactions of the answer's clients, unless none of them ran one. */
-export function withTransactionNames(asked: Asked, brief: Brief, chain: readonly Step[]): Brief {
-  const { reason, trace, steps } = brief;
+export function withTransactionNames(
+  query: Query,
+  summary: WhySummary,
+  chain: readonly ChainStep[],
+): WhySummary {
+  const { reason, trace, steps } = summary;
   const cited: Citation[] = [
     ...('n' in reason.root ? [reason.root] : []),
     ...steps,
     ...chain.map(({ at, n, record }) => ({ at, n, node: record.node })),
   ];
-  const own = trace && runningAt(asked, trace.client, trace.to);
-  const found = [own, ...cited.map((each) => transactionAt(asked, each))];
+  const own = trace && runningAt(query, trace.client, trace.to);
+  const found = [own, ...cited.map((each) => transactionAt(query, each))];
   const named = [...new Set(found.filter((txn) => txn !== null))].slice(0, NAMED_MAX);
-  if (named.length === 0) return brief;
+  if (named.length === 0) return summary;
   const names = named
     .toSorted((a, b) => a.startTs - b.startTs)
     .map(({ name, client }) => t('{txn} ({client})', { txn: name, client: nodeName(client) }));
@@ -39,18 +43,18 @@ export function withTransactionNames(asked: Asked, brief: Brief, chain: readonly
     '{count, plural, one {The transaction here is} other {The transactions here are}} {names}.',
     { count: names.length, names: listed(names) },
   );
-  return { ...brief, transactionNames };
+  return { ...summary, transactionNames };
 }
 
-function transactionAt(asked: Asked, { at, n, node }: Citation): Transaction | null {
-  const [given] = during(asked, 'command/given', instantAt(at), (record) => record.n === n);
-  if (given === undefined) return node ? runningAt(asked, node, at) : null;
+function transactionAt(query: Query, { at, n, node }: Citation): TrackedTxn | null {
+  const [issued] = during(query, 'command/given', instantAt(at), (record) => record.n === n);
+  if (issued === undefined) return node ? runningAt(query, node, at) : null;
   // A request may be queued, so the time of its command does not show which transaction it belongs to.
-  const found = operation(asked.world, given.event.op ?? -1);
-  return found?.txnTs === undefined ? null : txnOf(asked.world, found.txnTs);
+  const found = operation(query.world, issued.event.op ?? -1);
+  return found?.txnTs === undefined ? null : txnOf(query.world, found.txnTs);
 }
 
-const runningAt = ({ world }: Asked, node: NodeId, at: Micros): Transaction | null =>
+const runningAt = ({ world }: Query, node: NodeId, at: Micros): TrackedTxn | null =>
   world.transactions.list.findLast(
     ({ client, begunAt, endedAt }) => client === node && begunAt <= at && at <= (endedAt ?? at),
   ) ?? null;

@@ -2,29 +2,29 @@
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';
-import { latest, newest, type Asked } from '../../../topics/journal/search.ts';
+import { latest, newest, type Query } from '../../../topics/journal/search.ts';
 import { nodeName } from '../../../state/format.ts';
-import type { Transaction } from '../../../state/mvcc.ts';
+import type { TrackedTxn } from '../../../state/mvcc.ts';
 import { lockedKeys } from '../../../topics/transactions/transaction.ts';
 import { keysWord } from '../../../topics/transactions/txn-words.ts';
-import { answer, ofKind, type Root } from '../answer/cause.ts';
-import { deathOf, transactionJourney, type Journey } from '../waits/delays.ts';
-import { explain, type Explanation } from '../blame/explanation.ts';
+import { answer, ofKind, type AnswerRoot } from '../answer/cause.ts';
+import { deathOf, transactionJourney, type TracedOp } from '../waits/delays.ts';
+import { explainTopic, type Explanation } from '../blame/explanation.ts';
 import { journeyCauses } from './failures.ts';
 import { whyJourney, whyOperation, whyTook } from './operation.ts';
 import { mentions } from '../blame/rule-causes.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
-import { expiryOf, isBlockedWrite, obstaclesTo, rulingIn } from '../causes/rulings.ts';
-import { operation } from '../../../topics/cluster/questions.ts';
-import { readReason, readSentence } from '../../../topics/clients/reading-words.ts';
+import { expiryOf, isBlockedWrite, obstaclesTo, decisionAnswer } from '../causes/rule-decisions.ts';
+import { operation } from '../../../topics/cluster/selectors.ts';
+import { readReason, readSentence } from '../../../topics/clients/read-details-words.ts';
 
-export const transactionNamed = ({ world }: Asked, name: string): Transaction | undefined =>
+export const transactionNamed = ({ world }: Query, name: string): TrackedTxn | undefined =>
   world.transactions.list.findLast((each) => each.name === name);
 
-export function whyTransaction(asked: Asked, name: string): Explanation {
-  const txn = transactionNamed(asked, name);
+export function whyTransaction(query: Query, name: string): Explanation {
+  const txn = transactionNamed(query, name);
   // A transaction exists only once PD has given it a start timestamp. Until then, an older one may have its name.
-  const beginning = Object.values(asked.world.clients)
+  const beginning = Object.values(query.world.clients)
     .flatMap(({ open }) => open.slice(0, 1))
     .find(
       ({ request, abandoned }) =>
@@ -32,34 +32,34 @@ export function whyTransaction(asked: Asked, name: string): Explanation {
         (request.type === 'begin' || (request.type === 'move' && txn === undefined)) &&
         request.name === name,
     );
-  if (beginning !== undefined) return whyOperation(asked, beginning.op);
+  if (beginning !== undefined) return whyOperation(query, beginning.op);
   if (txn === undefined)
-    return explain(asked, {
+    return explainTopic(query, {
       question: t('What became of transaction {txn}?', { txn: name }),
       answer: answer(null, t('There is no transaction {txn}.', { txn: name })),
     });
-  const found = txn.phase === 'abandoned' ? null : transactionJourney(asked, txn.startTs);
-  if (found === null) return whyLeft(asked, txn);
+  const found = txn.phase === 'abandoned' ? null : transactionJourney(query, txn.startTs);
+  if (found === null) return whyInactive(query, txn);
   const { whole, step } = found;
   const { request } = step.started.event;
-  const ended = newest(asked, 'client/txn-ended', ({ event }) => event.startTs === txn.startTs);
+  const ended = newest(query, 'client/txn-ended', ({ event }) => event.startTs === txn.startTs);
   // A transfer retries as a new transaction. A commit after this transaction ended belongs to a later attempt.
-  const root = answer(ended, stateWords(asked, txn, step), () =>
-    journeyCauses(asked, whole).filter(
+  const root = answer(ended, stateWords(query, txn, step), () =>
+    journeyCauses(query, whole).filter(
       ({ kind, record }) => kind !== 'committed' || record.n < (ended?.n ?? Infinity),
     ),
   );
-  const roots = [root, ...rulingsOn(asked, txn, step)];
-  if (request.type === 'move') return { ...whyJourney(asked, step), roots };
+  const roots = [root, ...decisionsOn(query, txn, step)];
+  if (request.type === 'move') return { ...whyJourney(query, step), roots };
   // If the latest request failed or is still delayed, explain that request instead of the whole transaction.
   const status = step.ended?.event.outcome.status;
   if (status === 'ok' && ended === null)
-    return { ...whyLeft(asked, txn), roots: [...roots, ...lastRead(asked, txn)] };
-  const own = whyJourney(asked, step);
+    return { ...whyInactive(query, txn), roots: [...roots, ...lastRead(query, txn)] };
+  const own = whyJourney(query, step);
   const isEventful = status === undefined ? step.delays.length > 0 : status !== 'ok';
   const isHarmed =
     step.delays.length === 0 && !['none', 'setting'].includes(own.brief.reason.root.kind);
-  if (!isEventful && !isHarmed) return { ...whyTook(asked, whole), roots };
+  if (!isEventful && !isHarmed) return { ...whyTook(query, whole), roots };
   const scope = t(
     'This is about {client}’s request to {operation}, and not about the whole transaction.',
     { client: nodeName(txn.client), operation: requestWords(request) },
@@ -69,14 +69,14 @@ export function whyTransaction(asked: Asked, name: string): Explanation {
 }
 
 /** Explains a transaction that has no request to examine: its client is dead or idle, or its records are gone. */
-function whyLeft(asked: Asked, txn: Transaction): Explanation {
+function whyInactive(query: Query, txn: TrackedTxn): Explanation {
   const { name, phase, startTs, begunAt } = txn;
   const client = nodeName(txn.client);
-  const life = { from: begunAt, to: asked.world.at };
-  const causes = phase === 'abandoned' ? deathOf(asked, txn.client, life) : [];
-  const root = answer(null, stateWords(asked, txn, null), () => causes);
-  const expiry = expiryOf(asked, startTs, life.to);
-  return explain(asked, {
+  const life = { from: begunAt, to: query.world.at };
+  const causes = phase === 'abandoned' ? deathOf(query, txn.client, life) : [];
+  const root = answer(null, stateWords(query, txn, null), () => causes);
+  const expiry = expiryOf(query, startTs, life.to);
+  return explainTopic(query, {
     question: t('What became of transaction {txn}?', { txn: name }),
     answer: root,
     roots: expiry === null ? [root] : [root, expiry],
@@ -100,45 +100,46 @@ function whyLeft(asked: Asked, txn: Transaction): Explanation {
   });
 }
 
-function lastRead({ world }: Asked, { lastOp }: Transaction): Root[] {
+function lastRead({ world }: Query, { lastOp }: TrackedTxn): AnswerRoot[] {
   const read = operation(world, lastOp);
   if (read?.reading === undefined) return [];
   return [answer(null, paragraph([readSentence(world, read), readReason(world, read)]))];
 }
 
 /** The decisions that made the transaction fail or commit, or else those that delayed its latest request. */
-function rulingsOn(asked: Asked, { phase, startTs }: Transaction, step: Journey): Root[] {
-  if (phase === 'committed') return commitRuling(step);
-  if (phase !== 'failed') return obstaclesTo(asked, step);
+function decisionsOn(query: Query, { phase, startTs }: TrackedTxn, step: TracedOp): AnswerRoot[] {
+  if (phase === 'committed') return commitDecision(step);
+  if (phase !== 'failed') return obstaclesTo(query, step);
   // A transfer may have started over since, so the rejection is found by this attempt's timestamp.
   const types = ['txn/prewrite-rejected', 'txn/commit-rejected'] as const;
-  const hasRuling = (record: JournalRecord): boolean => {
-    const ruling = rulingIn(asked, record);
-    return ruling !== null && !isBlockedWrite(ruling);
+  const hasDecision = (record: JournalRecord): boolean => {
+    const ruleAnswer = decisionAnswer(query, record);
+    return ruleAnswer !== null && !isBlockedWrite(ruleAnswer);
   };
   const refused = latest(
     types.map((type) =>
-      newest(asked, type, (each) => each.event.startTs === startTs && hasRuling(each)),
+      newest(query, type, (each) => each.event.startTs === startTs && hasDecision(each)),
     ),
   );
-  return [expiryOf(asked, startTs, asked.world.at), refused && rulingIn(asked, refused)].flatMap(
-    (root) => root ?? [],
-  );
+  return [
+    expiryOf(query, startTs, query.world.at),
+    refused && decisionAnswer(query, refused),
+  ].flatMap((root) => root ?? []);
 }
 
-const commitRuling = ({ causes }: Journey): Root[] =>
+const commitDecision = ({ causes }: TracedOp): AnswerRoot[] =>
   ofKind(causes, 'committed').map(({ record, decision = null }) => ({
     ...answer(record, ''),
     decision,
   }));
 
 /** Describes a transaction's phase and locks. If it belongs to a transfer that started over, also names the retry. */
-function stateWords(asked: Asked, txn: Transaction, step: Journey | null): string {
+function stateWords(query: Query, txn: TrackedTxn, step: TracedOp | null): string {
   const { name, phase, buffer } = txn;
   const client = nodeName(txn.client);
   const keys = buffer.length === 0 ? t('no buffered writes') : keysWord(buffer.map(([key]) => key));
   const locked = lockedKeys(txn);
-  const retry = step && newest(asked, 'client/txn-begun', ({ event }) => event.op === step.op);
+  const retry = step && newest(query, 'client/txn-begun', ({ event }) => event.op === step.op);
   return paragraph([
     t(
       "{client}'s transaction {txn} {phase, select, open {is open} prewriting {is locking its keys} committing {is committing} committed {is committed} failed {has failed} undetermined {has an unknown outcome} abandoned {lost its client} other {is rolled back}}, with {keys}.",

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { below, between, newRng, pick, type Rng } from '../../../../base/rng.ts';
-import type { Claim } from '../answer/claims.ts';
+import type { WhyClaim } from '../answer/claims.ts';
 import { why } from '../why.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
 import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
@@ -61,7 +61,7 @@ const CHANGES = [
 ];
 
 /** Checks a claim as its type describes it. `later` has the records after the question, which was asked at `at`. */
-function verdictOn(claim: Claim, later: readonly JournalRecord[], at: number): string {
+function verdictOn(claim: WhyClaim, later: readonly JournalRecord[], at: number): string {
   if (claim.type !== 'pd-idle' && claim.type !== 'pd-due') return claim.type;
   const plans = later.flatMap(({ at: time, event }) => {
     if (event.type !== 'pd/operator-created') return [];

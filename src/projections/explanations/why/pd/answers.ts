@@ -3,43 +3,49 @@
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import { storeNode, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
-import { patienceOf } from '../../../../tikv/pd/stuck-step.ts';
+import { stallTimeoutOf } from '../../../../tikv/pd/stuck-step.ts';
 import { statements } from '../../../topics/clients/failure-words.ts';
 import { pdLeader, pdNode } from '../../../topics/cluster/pd-group.ts';
-import { leaderOf } from '../../../topics/cluster/questions.ts';
+import { leaderOf } from '../../../topics/cluster/selectors.ts';
 import { journalWords } from '../../../topics/journal/journal-sentences.ts';
-import { having, last, newest, present, type Asked } from '../../../topics/journal/search.ts';
+import { having, last, newest, present, type Query } from '../../../topics/journal/search.ts';
 import { planWords, progressWords, rejectionWords } from '../../../topics/pd/operator-words.ts';
 import { groupWords, memberSentence } from '../../../topics/pd/pd-group-words.ts';
 import { capital, clock, nameIn, nodeName } from '../../../state/format.ts';
 import { operatorOn, type OperatorState } from '../../../state/pd.ts';
 import { isRecovering } from '../../../state/recovery.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
-import { answer, decided, type Root } from '../answer/cause.ts';
+import { answer, verdictAnswer, type AnswerRoot } from '../answer/cause.ts';
 import { operatorWaits, regionWaits } from '../causes/disk-waits.ts';
-import { leadership } from '../causes/elections.ts';
-import { explain, type Explanation, type Topic } from '../blame/explanation.ts';
-import { silence } from '../causes/obstacles.ts';
-import { finding, inaction, lateSetback, stopped, type Finding } from './inaction.ts';
+import { whyLeader } from '../causes/elections.ts';
+import { explainTopic, type Explanation, type WhyTopic } from '../blame/explanation.ts';
+import { whySilent } from '../causes/obstacles.ts';
+import {
+  finding,
+  explainInaction,
+  recentlyAbandoned,
+  blockedFinding,
+  type PdFinding,
+} from './inaction.ts';
 import { pdLeadership, pdOutages } from '../causes/pd-leadership.ts';
 import { isReported } from './view.ts';
 import { recoveryOf } from '../causes/recovery-waits.ts';
 import { stageCause } from '../causes/recovery.ts';
-import { unreported } from '../causes/routes.ts';
+import { whyUnreported } from '../causes/routes.ts';
 import { mentions } from '../blame/rule-causes.ts';
-import { operator as operatorCause } from '../causes/scheduling.ts';
+import { operatorCause } from '../causes/scheduling.ts';
 import { whyDown } from '../replicas/why-down.ts';
 
-export function whyMember(asked: Asked, member: NodeId): Explanation {
-  const { world } = asked;
+export function whyMember(query: Query, member: NodeId): Explanation {
+  const { world } = query;
   const leader = pdLeader(world);
-  const group: Root = {
-    ...answer(null, paragraph(groupWords(world)), () => pdLeadership(asked)),
+  const group: AnswerRoot = {
+    ...answer(null, paragraph(groupWords(world)), () => pdLeadership(query)),
     claims: [{ type: 'pd-leads', member: leader }],
   };
-  const down = whyDown(asked, member);
+  const down = whyDown(query, member);
   if (down !== null) return { ...down, roots: [...down.roots, group] };
-  const topic: Topic = {
+  const topic: WhyTopic = {
     answer: group,
     concerns: (violation) => mentions(violation, ['node', 'nodes', 'leader'], member),
     ...(leader === null
@@ -47,29 +53,31 @@ export function whyMember(asked: Asked, member: NodeId): Explanation {
       : { question: t('Why does {member} lead PD?', { member: nameIn(world, leader) }) }),
   };
   const own = answer(null, memberSentence(world, member));
-  return explain(asked, { ...topic, roots: [own, group] });
+  return explainTopic(query, { ...topic, roots: [own, group] });
 }
 
-export function whyRoute(asked: Asked, region: RegionId): Explanation {
-  const { world } = asked;
-  const route = knownRoute(asked, region);
+export function whyRoute(query: Query, region: RegionId): Explanation {
+  const { world } = query;
+  const route = knownRoute(query, region);
   const running = pdLeader(world) === null ? null : operatorOn(world.pd, region);
-  const first = halted(asked, region) ?? (running && moving(asked, running));
-  const { findings, claims } = first ? { findings: [first], claims: [] } : inaction(asked, region);
+  const first = halted(query, region) ?? (running && moving(query, running));
+  const { findings, claims } = first
+    ? { findings: [first], claims: [] }
+    : explainInaction(query, region);
   const past = [
-    silentLeader(asked, region),
-    ignoredHeartbeat(asked, region),
-    running ? null : abandonedOperator(asked, region),
+    silentLeader(query, region),
+    ignoredHeartbeat(query, region),
+    running ? null : abandonedOperator(query, region),
   ].filter((root) => root !== null);
-  const chief = findings.find(({ state }) => state !== 'even');
-  return explain(asked, {
+  const main = findings.find(({ state }) => state !== 'even');
+  return explainTopic(query, {
     question: running
       ? t('Why is PD changing Region {region}?', { region })
       : t('Why is PD not moving Region {region}?', { region }),
-    answer: chief?.root ?? route,
-    causes: chief?.causes ?? [],
-    effect: chief?.effect,
-    plain: chief ? capital(chief.effect) : calm(findings),
+    answer: main?.root ?? route,
+    causes: main?.causes ?? [],
+    effect: main?.effect,
+    plain: main ? capital(main.effect) : noMoveWords(findings),
     roots: [route, ...past, ...findings.map(({ root }) => root)],
     region,
     claims,
@@ -77,7 +85,7 @@ export function whyRoute(asked: Asked, region: RegionId): Explanation {
 }
 
 /** Returns a sentence that says why PD does not need to move the Region's replicas or its leader. */
-function calm(findings: readonly Finding[]): string | undefined {
+function noMoveWords(findings: readonly PdFinding[]): string | undefined {
   const [replicas, leader] = findings.map(({ effect }) => effect);
   if (replicas === undefined || leader === undefined) return undefined;
   return t(
@@ -88,8 +96,8 @@ function calm(findings: readonly Finding[]): string | undefined {
 
 // ---- PD's route and recent actions ---------------------------------------------------------------------------
 
-function knownRoute(asked: Asked, region: RegionId): Root {
-  const { world } = asked;
+function knownRoute(query: Query, region: RegionId): AnswerRoot {
+  const { world } = query;
   const known = world.pd.regions[region];
   if (known === undefined) return answer(null, t('PD knows no Region {region}.', { region }));
   const forgotten = t('PD has restarted, and knows no leader of Region {region} yet.', { region });
@@ -102,7 +110,7 @@ function knownRoute(asked: Asked, region: RegionId): Root {
     'PD {isLed, select, true {sends} other {last sent}} clients of Region {region} to {store}, which reported at {time} that it was the leader, with version {version}, conf_ver {confVer}, term {term}.',
     { isLed, region, store: nodeName(store), time: clock(since), version, confVer, term },
   );
-  const learned = newest(asked, 'pd/region-learned', ({ event }) => event.region.id === region);
+  const learned = newest(query, 'pd/region-learned', ({ event }) => event.region.id === region);
   return { ...answer(learned, sentence), claims: [{ type: 'pd-routes', region, store, since }] };
 }
 
@@ -110,7 +118,7 @@ function knownRoute(asked: Asked, region: RegionId): Root {
  * Reports that PD still routes clients to a leader whose store is down or disconnected. PD keeps that route until a new
  * leader sends a heartbeat.
  */
-function silentLeader({ world }: Asked, region: RegionId): Root | null {
+function silentLeader({ world }: Query, region: RegionId): AnswerRoot | null {
   const leader = world.pd.regions[region]?.leader.storeId;
   if (leader === undefined || pdLeader(world) === null || !isReported(world, region)) return null;
   const store = nodeName(storeNode(leader));
@@ -126,20 +134,20 @@ function silentLeader({ world }: Asked, region: RegionId): Root | null {
 }
 
 /** Reports a heartbeat that PD ignored, if it is recent and came after PD learned the current route. */
-function ignoredHeartbeat(asked: Asked, region: RegionId): Root | null {
-  const { pd, settings, at } = asked.world;
-  const refused = newest(asked, 'pd/heartbeat-refused', having({ regionId: region }));
-  const since = Math.max(pd.regions[region]?.learnedAt ?? 0, at - patienceOf(settings));
+function ignoredHeartbeat(query: Query, region: RegionId): AnswerRoot | null {
+  const { pd, settings, at } = query.world;
+  const refused = newest(query, 'pd/heartbeat-refused', having({ regionId: region }));
+  const since = Math.max(pd.regions[region]?.learnedAt ?? 0, at - stallTimeoutOf(settings));
   if (refused === null || refused.at < since) return null;
   const { leader, verdict } = refused.event;
   const store = nodeName(storeNode(leader.storeId));
   const time = clock(refused.at);
   const statement = t('PD ignored a heartbeat from {store} at {time}', { store, time });
-  return decided(asked, refused, statement, verdict);
+  return verdictAnswer(query, refused, statement, verdict);
 }
 
-function abandonedOperator(asked: Asked, region: RegionId): Root | null {
-  const operator = lateSetback(asked, region);
+function abandonedOperator(query: Query, region: RegionId): AnswerRoot | null {
+  const operator = recentlyAbandoned(query, region);
   if (operator === null || operator.why === null) return null;
   const statement = t('At {time}, PD gave up its plan to {operation}, because {reason}', {
     time: clock(operator.endedAt ?? 0),
@@ -147,44 +155,47 @@ function abandonedOperator(asked: Asked, region: RegionId): Root | null {
     reason: journalWords(operator.why),
   });
   return answer(
-    newest(asked, 'pd/operator-ended', having({ regionId: region })),
+    newest(query, 'pd/operator-ended', having({ regionId: region })),
     asSentence(statements(statement, rejectionWords(operator))),
-    () => operatorWaits(asked, operator),
+    () => operatorWaits(query, operator),
   );
 }
 
 // ---- conditions that precede PD's checkers and schedulers ----------------------------------------------------
 
-function halted(asked: Asked, region: RegionId): Finding | null {
-  const { world } = asked;
-  const now = present(asked);
+function halted(query: Query, region: RegionId): PdFinding | null {
+  const { world } = query;
+  const now = present(query);
   if (pdLeader(world) === null)
-    return stopped(t('nothing moves until PD is back'), pdOutages(asked, now));
+    return blockedFinding(t('nothing moves until PD is back'), pdOutages(query, now));
   if (isRecovering(world.recovery)) {
-    const own = recoveryOf(asked, region, now);
-    const stage = last(asked, 'pd/recovery-stage', world.at);
-    const causes = own.length > 0 || stage === null ? own : [stageCause(asked, stage)];
-    return stopped(t('PD moves nothing until the unsafe recovery is over'), causes);
+    const own = recoveryOf(query, region, now);
+    const stage = last(query, 'pd/recovery-stage', world.at);
+    const causes = own.length > 0 || stage === null ? own : [stageCause(query, stage)];
+    return blockedFinding(t('PD moves nothing until the unsafe recovery is over'), causes);
   }
   if (!isReported(world, region)) {
-    const final = asked.records.numbered(world.records - 1);
+    const final = query.records.numbered(world.records - 1);
     if (world.regions[region] === undefined || final === null) return null;
     const effect = t('no leader has reported Region {region} to PD yet', { region });
-    return stopped(effect, unreported(asked, region, final));
+    return blockedFinding(effect, whyUnreported(query, region, final));
   }
   const unled = t('Region {region} has no leader to take PD’s orders', { region });
-  if (leaderOf(world, region) === null) return stopped(unled, leadership(asked, region, world.at));
+  if (leaderOf(world, region) === null)
+    return blockedFinding(unled, whyLeader(query, region, world.at));
   // A change to the Region can still be in progress after PD has abandoned the operator that ordered it.
-  const waits = operatorOn(world.pd, region) ? [] : regionWaits(asked, region, now);
-  return waits.length > 0 ? stopped(t('an earlier change of the Region cannot end'), waits) : null;
+  const waits = operatorOn(world.pd, region) ? [] : regionWaits(query, region, now);
+  return waits.length > 0
+    ? blockedFinding(t('an earlier change of the Region cannot end'), waits)
+    : null;
 }
 
-function moving(asked: Asked, operator: OperatorState): Finding {
-  const { world } = asked;
+function moving(query: Query, operator: OperatorState): PdFinding {
+  const { world } = query;
   const { plan, step, stepsAt, createdAt } = operator;
   const leader = leaderOf(world, plan.regionId)?.store;
   const created = newest(
-    asked,
+    query,
     'pd/operator-created',
     ({ event }) => event.operator.id === plan.id,
   );
@@ -195,9 +206,11 @@ function moving(asked: Asked, operator: OperatorState): Finding {
   const effect = t('PD is working on its plan to {operation}', { operation });
   const progress = t('It is at step {progress}', { progress: progressWords(operator) });
   const history = [
-    ...others.flatMap((other) => (leader === undefined ? [] : silence(asked, leader, other, span))),
-    ...operatorWaits(asked, operator),
+    ...others.flatMap((other) =>
+      leader === undefined ? [] : whySilent(query, leader, other, span),
+    ),
+    ...operatorWaits(query, operator),
   ];
-  const causes = created === null ? [] : [operatorCause(asked, created)];
+  const causes = created === null ? [] : [operatorCause(query, created)];
   return finding('due', [effect, progress, rejectionWords(operator)], { causes, history });
 }

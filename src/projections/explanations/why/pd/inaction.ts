@@ -20,115 +20,123 @@ import { isMet, type RuleFit } from '../../../../tikv/pd/region-fit.ts';
 import { isUnwell } from '../../../../tikv/pd/regions.ts';
 import { barToLeadingByRule, isDead } from '../../../../tikv/pd/rule-checker.ts';
 import { look, schedulerNamed } from '../../../../tikv/pd/schedulers.ts';
-import { FORGOTTEN_AFTER } from '../../../../tikv/pd/setbacks.ts';
+import { FORGOTTEN_AFTER } from '../../../../tikv/pd/stalls.ts';
 import { limitedMoves } from '../../../../tikv/pd/store-limit.ts';
 import { isMember, isUp } from '../../../../tikv/pd/stores.ts';
-import { patienceOf } from '../../../../tikv/pd/stuck-step.ts';
+import { stallTimeoutOf } from '../../../../tikv/pd/stuck-step.ts';
 import { ClusterView } from '../../../../tikv/pd/view.ts';
 import { peerOn, type Peer } from '../../../../tikv/raftstore/region.ts';
 import { statements } from '../../../topics/clients/failure-words.ts';
 import { pdNode } from '../../../topics/cluster/pd-group.ts';
-import { leaderOf } from '../../../topics/cluster/questions.ts';
-import { present, type Asked } from '../../../topics/journal/search.ts';
+import { leaderOf } from '../../../topics/cluster/selectors.ts';
+import { present, type Query } from '../../../topics/journal/search.ts';
 import { planWords, reasonWords } from '../../../topics/pd/operator-words.ts';
 import { capital, duration, listed } from '../../../state/format.ts';
 import type { OperatorState } from '../../../state/pd.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
-import { answer, type Cause, type Root } from '../answer/cause.ts';
-import type { Claim } from '../answer/claims.ts';
-import { linkTroubles } from '../causes/obstacles.ts';
+import { answer, type Cause, type AnswerRoot } from '../answer/cause.ts';
+import type { WhyClaim } from '../answer/claims.ts';
+import { linkFaults } from '../causes/obstacles.ts';
 import {
-  hindrance,
-  hindrances,
+  blocker,
+  blockersOf,
   namedRule,
-  schedulerBar,
-  settingBar,
-  slotBar,
+  schedulerBlocker,
+  settingBlocker,
+  slotBlocker,
   storeNames,
-  type Filtered,
-  type Hindrance,
-} from './bars.ts';
-import { OneRegionView, probeOf, silentSince, type Probe } from './view.ts';
+  type FilterVerdict,
+  type PdBlocker,
+} from './blockers.ts';
+import { OneRegionView, probeOf, silentSince, type PdProbe } from './view.ts';
 import { unheardByPd, whyConfigured, whyPlanned } from '../causes/scheduling.ts';
 
-export interface Finding {
+export interface PdFinding {
   /** PD is acting or would act now (`due`), has a reason to act but cannot (`barred`), or has no reason to (`even`). */
   readonly state: 'due' | 'barred' | 'even';
-  readonly root: Root;
+  readonly root: AnswerRoot;
   /** The finding as a clause, for the summary. */
   readonly effect: string;
   readonly causes: readonly Cause[];
 }
 
-interface Grounds extends Partial<Pick<Finding, 'effect' | 'causes'>> {
+interface FindingOptions extends Partial<Pick<PdFinding, 'effect' | 'causes'>> {
   /** Additional causes that appear only in the details, unless there are no others. */
   readonly history?: readonly Cause[];
-  readonly claims?: readonly Claim[];
+  readonly claims?: readonly WhyClaim[];
 }
 
 /** Builds a finding from sentences that have no final periods. */
 export function finding(
-  state: Finding['state'],
+  state: PdFinding['state'],
   [first, ...rest]: readonly [string, ...(string | null)[]],
-  { effect = first, causes = [], history = [], claims = [] }: Grounds = {},
-): Finding {
+  { effect = first, causes = [], history = [], claims = [] }: FindingOptions = {},
+): PdFinding {
   const sentence = asSentence(statements(capital(first), ...rest));
   const root = answer(null, sentence, () => [...causes, ...history]);
   return { state, root: { ...root, claims }, effect, causes: causes.length > 0 ? causes : history };
 }
 
-export const stopped = (effect: string, causes: readonly Cause[]): Finding =>
+export const blockedFinding = (effect: string, causes: readonly Cause[]): PdFinding =>
   finding('barred', [effect], { causes });
 
-const UNTOLD: Claim = { type: 'cannot-tell', isKept: true };
+const CANNOT_TELL: WhyClaim = { type: 'cannot-tell', isKept: true };
 
-const clausesOf = (bars: readonly Hindrance[]): string => listed(bars.map(({ clause }) => clause));
-const causesOf = (bars: readonly Hindrance[]): Cause[] => bars.flatMap(({ causes }) => causes);
+const clausesOf = (blockers: readonly PdBlocker[]): string =>
+  listed(blockers.map(({ clause }) => clause));
+const causesOf = (blockers: readonly PdBlocker[]): Cause[] =>
+  blockers.flatMap(({ causes }) => causes);
 
 /** `need` says why PD would act, and `statement` what it cannot do. Returns no finding if nothing blocks PD. */
 function barred(
-  need: Hindrance,
+  need: PdBlocker,
   statement: string,
-  bars: readonly Hindrance[],
+  blockers: readonly PdBlocker[],
   advice: string | null = null,
-): Finding[] {
-  const effect = t('{statement}, because {because}', { statement, because: clausesOf(bars) });
-  const grounds = { effect, causes: causesOf(bars), history: need.causes };
-  return bars.length === 0 ? [] : [finding('barred', [need.clause, effect, advice], grounds)];
+): PdFinding[] {
+  const effect = t('{statement}, because {because}', { statement, because: clausesOf(blockers) });
+  const options = { effect, causes: causesOf(blockers), history: need.causes };
+  return blockers.length === 0 ? [] : [finding('barred', [need.clause, effect, advice], options)];
 }
 
 /** A scheduler that is not running is worth mentioning, although it is not the reason. */
-function even(evidence: string, statement: string, gates: readonly Hindrance[]): Finding[] {
+function even(evidence: string, statement: string, gates: readonly PdBlocker[]): PdFinding[] {
   const reason = t('{statement}, because {because}', { statement, because: evidence });
   const besides =
     gates.length === 0 ? null : t('Besides, {hindrances}', { hindrances: clausesOf(gates) });
   return [finding('even', [reason, besides], { effect: evidence, history: causesOf(gates) })];
 }
 
-const followersOf = ({ known }: Probe): Peer[] =>
+const followersOf = ({ known }: PdProbe): Peer[] =>
   known.region.peers.filter(({ id }) => id !== known.leader?.id);
 
-const heirsOf = (probe: Probe, peers: readonly Peer[] = followersOf(probe)): Filtered[] =>
+const successorsOf = (
+  probe: PdProbe,
+  peers: readonly Peer[] = followersOf(probe),
+): FilterVerdict[] =>
   peers.map((peer) => ({
     store: peer.storeId,
     bar: barToLeadingByRule(probe.view, probe.known, peer),
   }));
 
-const unwell = ({ known }: Probe, peers: readonly Peer[] = known.region.peers): Filtered[] =>
+const unwell = ({ known }: PdProbe, peers: readonly Peer[] = known.region.peers): FilterVerdict[] =>
   peers
     .filter((peer) => isUnwell(known, peer))
     .map(({ storeId: store }) => ({ store, bar: 'unwell' }));
 
-const passes = ({ bar }: Filtered): boolean => bar === null;
+const passes = ({ bar }: FilterVerdict): boolean => bar === null;
 
 /** Finds what PD would do about repairs, replica balance and leader balance, in that order. */
-export function inaction(asked: Asked, region: RegionId): { findings: Finding[]; claims: Claim[] } {
-  const probe = probeOf(asked, region);
+export function explainInaction(
+  query: Query,
+  region: RegionId,
+): { findings: PdFinding[]; claims: WhyClaim[] } {
+  const probe = probeOf(query, region);
   if (probe === null) return { findings: [], claims: [] };
   const { view, known } = probe;
-  const repair = checked(probe, view);
+  const repair = checkerPlan(probe, view);
   const offered = new OneRegionView(probe);
-  const moves = asked.world.pd.schedulers.flatMap(({ name: word, stores, pausedUntil }) => {
+  const moves = query.world.pd.schedulers.flatMap(({ name: word, stores, pausedUntil }) => {
     const name = pausedUntil === null ? schedulerNamed(word) : null;
     return (name && look({ name, stores }, offered)) ?? [];
   });
@@ -140,13 +148,13 @@ export function inaction(asked: Asked, region: RegionId): { findings: Finding[];
     ...moves.map((move) => due(probe, move, true)),
     ...(isFree && !movesReplica.includes(true) ? replicaBalance(probe) : []),
     ...(isFree && !movesReplica.includes(false) ? leaderBalance(probe) : []),
-    ...(view.isHot(known) && moves.length === 0 ? heat(probe) : []),
+    ...(view.isHot(known) && moves.length === 0 ? hotRegionBalance(probe) : []),
     ...(repair === null ? laterMerge(probe) : []),
   ];
   // PD gives up on a deleted store based on time alone, which leaves no record.
   const deleted = view.stores.all().filter(({ membership }) => membership !== 'Serving');
   const isFading = deleted.some(
-    ({ id, liveness }) => liveness !== 'Down' && silentSince(asked, storeNode(id)) !== null,
+    ({ id, liveness }) => liveness !== 'Down' && silentSince(query, storeNode(id)) !== null,
   );
   const isBusy = view.operators.size > 0 || findings.some(({ state }) => state === 'due');
   return { findings, claims: isBusy || isFading ? [] : [{ type: 'pd-idle', region }] };
@@ -155,20 +163,24 @@ export function inaction(asked: Asked, region: RegionId): { findings: Finding[];
 // ---- what PD would do ----------------------------------------------------------------------------------------
 
 /** The plan of PD's checkers for the Region, or for a neighbor that would merge into it. */
-function checked({ known }: Probe, view: ClusterView): Proposal | null {
+function checkerPlan({ known }: PdProbe, view: ClusterView): Proposal | null {
   const plans = neighborsOf(view, known).flatMap((other) => checkRegion(view, other) ?? []);
   const merge = plans.find((plan) => mergeStepOf(plan)?.to.id === known.region.id);
   return checkRegion(view, known) ?? merge ?? null;
 }
 
 /** The Region's last operator, if PD abandoned it recently enough for that to still affect its plans. */
-export function lateSetback({ world }: Asked, region: RegionId): OperatorState | null {
+export function recentlyAbandoned({ world }: Query, region: RegionId): OperatorState | null {
   const ended = world.pd.ended.findLast(({ plan }) => plan.regionId === region);
-  const since = world.at - FORGOTTEN_AFTER * patienceOf(world.settings);
+  const since = world.at - FORGOTTEN_AFTER * stallTimeoutOf(world.settings);
   return ended !== undefined && ended.why !== null && (ended.endedAt ?? 0) > since ? ended : null;
 }
 
-function due({ asked, view, known, region }: Probe, plan: Proposal, isChosen: boolean): Finding {
+function due(
+  { asked, view, known, region }: PdProbe,
+  plan: Proposal,
+  isChosen: boolean,
+): PdFinding {
   const { pd, at } = asked.world;
   const operation = planWords(plan.regionId, plan.steps);
   const limited = limitedMoves(plan.priority === 'urgent' ? [] : plan.steps).filter(
@@ -182,7 +194,7 @@ function due({ asked, view, known, region }: Probe, plan: Proposal, isChosen: bo
     view.isHot(known, 'write');
   const doubts = [
     limited.length > 0 && t('Loom cannot tell how much of that limit is left'),
-    lateSetback(asked, plan.regionId) !== null &&
+    recentlyAbandoned(asked, plan.regionId) !== null &&
       t(
         'After giving up an operator, PD may pause or choose another store, and Loom cannot tell which',
       ),
@@ -203,12 +215,12 @@ function due({ asked, view, known, region }: Probe, plan: Proposal, isChosen: bo
       whyConfigured(asked, at, { type: 'store-limit', store, limit }),
     ),
     history: whyPlanned(asked, plan, at),
-    claims: [doubts.length > 0 ? UNTOLD : { type: 'pd-due', region }],
+    claims: [doubts.length > 0 ? CANNOT_TELL : { type: 'pd-due', region }],
   });
 }
 
-function laterMerge(probe: Probe): Finding[] {
-  const plan = checked(probe, new ClusterView({ ...probe.parts, splitAt: () => -Infinity }));
+function laterMerge(probe: PdProbe): PdFinding[] {
+  const plan = checkerPlan(probe, new ClusterView({ ...probe.parts, splitAt: () => -Infinity }));
   if (plan === null) return [];
   const time = duration(microsOf(probe.view.settings['schedule.split-merge-interval']));
   const sentence = t(
@@ -220,28 +232,28 @@ function laterMerge(probe: Probe): Finding[] {
 
 // ---- repairs: a missing replica, one on a lost store, a wrong role, or an extra one --------------------------
 
-function repairs(probe: Probe, isDue: boolean): Finding[] {
+function repairs(probe: PdProbe, isDue: boolean): PdFinding[] {
   const { asked, view, known, region } = probe;
   if (view.isOutOfReach(known)) {
-    const way = { from: leaderOf(asked.world, region)?.store ?? '', to: pdNode(asked.world) };
+    const direction = { from: leaderOf(asked.world, region)?.store ?? '', to: pdNode(asked.world) };
     const effect = t(
       'PD repairs nothing in Region {region}, because no leader has reported it lately',
       { region },
     );
-    return [stopped(effect, linkTroubles(asked, way, present(asked)))];
+    return [blockedFinding(effect, linkFaults(asked, direction, present(asked)))];
   }
   if (isJoint(known.region)) {
     const effect = t(
       'Region {region} cannot leave its joint configuration, because no voter can take over the leadership',
       { region },
     );
-    return isDue ? [] : [stopped(effect, causesOf(hindrances(probe, unwell(probe))))];
+    return isDue ? [] : [blockedFinding(effect, causesOf(blockersOf(probe, unwell(probe))))];
   }
   const { rules } = view.fitOf(known);
   const found = [
     ...(isDue ? [] : switchedOff(probe)),
-    ...rules.flatMap((fit) => lack(probe, fit)),
-    ...rules.flatMap((fit) => fit.peers.flatMap((peer) => loss(probe, fit, peer))),
+    ...rules.flatMap((fit) => missingReplica(probe, fit)),
+    ...rules.flatMap((fit) => fit.peers.flatMap((peer) => lostReplica(probe, fit, peer))),
     ...(isDue ? [] : [...rules.flatMap((fit) => wrongRoles(probe, fit)), ...extras(probe)]),
   ];
   const isWell =
@@ -251,7 +263,7 @@ function repairs(probe: Probe, isDue: boolean): Finding[] {
     'Region {region} needs a repair, but PD finds no step toward it, and Loom cannot tell more',
     { region },
   );
-  return [finding('barred', [sentence], { claims: [UNTOLD] })];
+  return [finding('barred', [sentence], { claims: [CANNOT_TELL] })];
 }
 
 const REPAIR_LIMIT = 'schedule.replica-schedule-limit';
@@ -266,7 +278,7 @@ const REPAIR_SETTINGS = {
 } as const;
 
 /** A setting is the reason if PD would repair the Region with all settings relaxed, but not with this one unchanged. */
-function switchedOff(probe: Probe): Finding[] {
+function switchedOff(probe: PdProbe): PdFinding[] {
   const { asked, parts, known, region } = probe;
   const planWith = (kept: object): Proposal | null => {
     const settings = { ...parts.settings, ...REPAIR_SETTINGS, ...kept };
@@ -274,23 +286,23 @@ function switchedOff(probe: Probe): Finding[] {
   };
   const plan = planWith({});
   if (plan === null) return [];
-  const bars = (Object.keys(REPAIR_SETTINGS) as SettingName[])
+  const blockers = (Object.keys(REPAIR_SETTINGS) as SettingName[])
     .filter((name) => planWith({ [name]: parts.settings[name] })?.desc !== plan.desc)
     .flatMap((name) =>
-      name === REPAIR_LIMIT ? slotBar(probe, 'replica') : settingBar(probe, name),
+      name === REPAIR_LIMIT ? slotBlocker(probe, 'replica') : settingBlocker(probe, name),
     );
   const reason = reasonWords(plan.reason);
   const need = t('Region {region} needs a repair, because {reason}', { region, reason });
   const statement = t('PD does not {operation}', { operation: planWords(region, plan.steps) });
-  return barred(hindrance(need, whyPlanned(asked, plan, parts.now)), statement, bars);
+  return barred(blocker(need, whyPlanned(asked, plan, parts.now)), statement, blockers);
 }
 
 /** Returns no finding if some store could take one more replica for the rule. `without` is the store losing its replica. */
 function noTarget(
-  probe: Probe,
+  probe: PdProbe,
   fit: RuleFit,
-  { need, statement, without }: { need: Hindrance; statement: string; without?: StoreId },
-): Finding[] {
+  { need, statement, without }: { need: PdBlocker; statement: string; without?: StoreId },
+): PdFinding[] {
   const { view, known } = probe;
   const others = fit.peers
     .flatMap(({ storeId }) => view.stores.get(storeId) ?? [])
@@ -300,17 +312,17 @@ function noTarget(
     .map(({ store, bar }) => ({ store: store.id, bar }));
   if (verdicts.some(passes)) {
     // The step is then impossible only if it takes the leader's replica, and no other store may lead.
-    const heirs = without === known.leader?.storeId ? heirsOf(probe) : [];
-    const isStuck = !heirs.some(passes) && checkRegion(view, known) === null;
-    return isStuck ? barred(need, statement, hindrances(probe, heirs)) : [];
+    const successors = without === known.leader?.storeId ? successorsOf(probe) : [];
+    const isStuck = !successors.some(passes) && checkRegion(view, known) === null;
+    return isStuck ? barred(need, statement, blockersOf(probe, successors)) : [];
   }
-  const bars = hindrances(probe, verdicts, [fit.rule]);
-  if (verdicts.some(({ bar }) => bar !== 'absent')) return barred(need, statement, bars);
-  const none = hindrance(t('every running store in the cluster already has one'));
-  return barred(need, statement, [none, ...bars], t('Add a store'));
+  const blockers = blockersOf(probe, verdicts, [fit.rule]);
+  if (verdicts.some(({ bar }) => bar !== 'absent')) return barred(need, statement, blockers);
+  const none = blocker(t('every running store in the cluster already has one'));
+  return barred(need, statement, [none, ...blockers], t('Add a store'));
 }
 
-function lack(probe: Probe, fit: RuleFit): Finding[] {
+function missingReplica(probe: PdProbe, fit: RuleFit): PdFinding[] {
   const { view, region } = probe;
   const { count: want, constraints } = fit.rule;
   const have = fit.peers.length;
@@ -324,7 +336,7 @@ function lack(probe: Probe, fit: RuleFit): Finding[] {
       '{count, plural, =0 {no store can satisfy {rule}, because none has such labels} one {only # store has labels that satisfy {rule}} other {only # stores have labels that satisfy {rule}}}',
       { count: able.length, rule },
     );
-    return [stopped(effect, causes)];
+    return [blockedFinding(effect, causes)];
   }
   const clause = t(
     'Region {region} has {have} of the {want, plural, one {# replica} other {# replicas}} of {rule}',
@@ -334,11 +346,11 @@ function lack(probe: Probe, fit: RuleFit): Finding[] {
   return noTarget(probe, fit, { need: { clause, causes }, statement });
 }
 
-const isLost = ({ view, known }: Probe, peer: Peer): boolean =>
+const isLost = ({ view, known }: PdProbe, peer: Peer): boolean =>
   isDead(view, known, peer) || view.stores.get(peer.storeId)?.membership !== 'Serving';
 
 /** Explains a replica on a store that is deleted or silent. */
-function loss(probe: Probe, fit: RuleFit, peer: Peer): Finding[] {
+function lostReplica(probe: PdProbe, fit: RuleFit, peer: Peer): PdFinding[] {
   const { asked, view } = probe;
   const id = peer.storeId;
   const { membership, liveness } = view.stores.get(id) ?? {};
@@ -346,12 +358,12 @@ function loss(probe: Probe, fit: RuleFit, peer: Peer): Finding[] {
   const deleted = whyConfigured(asked, view.now, { type: 'delete-store', store: id });
   const need =
     membership === 'Serving'
-      ? hindrance(t('{store} is down', { store }), unheardByPd(asked, id, asked.world))
-      : hindrance(t('{store} is being emptied', { store }), deleted);
+      ? blocker(t('{store} is down', { store }), unheardByPd(asked, id, asked.world))
+      : blocker(t('{store} is being emptied', { store }), deleted);
   const statement = t('PD cannot move the replica off {store}', { store });
   if (isLost(probe, peer)) return noTarget(probe, fit, { need, statement, without: id });
   if (liveness === 'Down')
-    return barred(need, statement, [hindrance(t('its leader has not reported it as down'))]);
+    return barred(need, statement, [blocker(t('its leader has not reported it as down'))]);
   if (liveness === 'Connected' && silentSince(asked, storeNode(id)) === null) return [];
   const time = duration(microsOf(view.settings['pd.max-store-down-time']));
   const sentence = t(
@@ -365,54 +377,58 @@ function loss(probe: Probe, fit: RuleFit, peer: Peer): Finding[] {
   return [finding('barred', [sentence], { effect, causes: need.causes })];
 }
 
-function wrongRoles(probe: Probe, { rule, misfits }: RuleFit): Finding[] {
+function wrongRoles(probe: PdProbe, { rule, misfits }: RuleFit): PdFinding[] {
   const { name, causes } = namedRule(probe, rule);
   return misfits.flatMap((peer) => {
     const store = storeNames([peer.storeId]);
     const own = rule.role === 'leader' ? [peer] : [];
-    const heirs = peer.id === probe.known.leader?.id ? followersOf(probe) : own;
-    const verdicts = peer.role === 'Learner' ? unwell(probe, [peer]) : heirsOf(probe, heirs);
+    const successors = peer.id === probe.known.leader?.id ? followersOf(probe) : own;
+    const verdicts =
+      peer.role === 'Learner' ? unwell(probe, [peer]) : successorsOf(probe, successors);
     if (verdicts.some(passes)) return [];
     const clause = t('The replica on {store} does not have the role that {rule} gives it', {
       store,
       rule: name,
     });
     const statement = t('PD cannot change the role of the replica on {store}', { store });
-    return barred({ clause, causes }, statement, hindrances(probe, verdicts));
+    return barred({ clause, causes }, statement, blockersOf(probe, verdicts));
   });
 }
 
 /** While a rule is unsatisfied, its own finding explains the replicas that match no rule. */
-function extras(probe: Probe): Finding[] {
+function extras(probe: PdProbe): PdFinding[] {
   const { view, known } = probe;
   const { rules, orphans } = view.fitOf(known);
   if (orphans.length === 0 || !rules.every(isMet)) return [];
   const wanted = rules.flatMap(({ peers }) => peers);
   const silent = wanted
     .filter(({ storeId }) => view.isSilent(storeId))
-    .map(({ storeId: store }): Filtered => ({ store, bar: 'absent' }));
+    .map(({ storeId: store }): FilterVerdict => ({ store, bar: 'absent' }));
   const sick = [...silent, ...unwell(probe, wanted)];
   const leads = orphans.some(({ id }) => id === known.leader?.id);
-  const bars = hindrances(probe, sick.length === 0 && leads ? heirsOf(probe) : sick);
+  const blockers = blockersOf(probe, sick.length === 0 && leads ? successorsOf(probe) : sick);
   const stores = storeNames(orphans.map(({ storeId }) => storeId));
-  const need = hindrance(t('No placement rule wants a replica on {stores}', { stores }));
-  return barred(need, t('PD removes no replica'), bars);
+  const need = blocker(t('No placement rule wants a replica on {stores}', { stores }));
+  return barred(need, t('PD removes no replica'), blockers);
 }
 
 // ---- balance -------------------------------------------------------------------------------------------------
 
 /** Attributes a Region-wide rejection to the stores with unhealthy replicas, if those are the reason. */
-const onRegion = (probe: Probe, bar: Bar | null, store: StoreId): Filtered[] =>
+const onRegion = (probe: PdProbe, bar: Bar | null, store: StoreId): FilterVerdict[] =>
   bar === 'unwell' ? unwell(probe) : [{ store, bar }];
 
-const noHeir = (): Hindrance => hindrance(t('no other store could lead'));
+const noSuccessor = (): PdBlocker => blocker(t('no other store could lead'));
 
-function replicaBalance(probe: Probe): Finding[] {
+function replicaBalance(probe: PdProbe): PdFinding[] {
   const { view, known, region } = probe;
   const stores = view.stores.all();
   const holders = stores.filter(({ id }) => peerOn(known.region, id) !== undefined);
   const spares = stores.filter((each) => !holders.includes(each) && each.membership !== 'Removed');
-  const gates = [...schedulerBar(probe, 'balance-region-scheduler'), ...slotBar(probe, 'region')];
+  const gates = [
+    ...schedulerBlocker(probe, 'balance-region-scheduler'),
+    ...slotBlocker(probe, 'region'),
+  ];
   const wanted = holders
     .flatMap((from) => spares.map((to) => ({ from, to })))
     .filter(({ from, to }) => balance.holdsTooMuch(view, known, from.id, to.id));
@@ -430,9 +446,9 @@ function replicaBalance(probe: Probe): Finding[] {
   ]);
   // A move that passes every filter fails only if it takes the leader's replica, and no other store may lead.
   const isOpen = gates.length === 0 && verdicts.some((move) => move.every(passes));
-  const bars = isOpen
-    ? [noHeir(), ...hindrances(probe, [...verdicts.flat(), ...heirsOf(probe)])]
-    : [...gates, ...hindrances(probe, verdicts.flat())];
+  const blockers = isOpen
+    ? [noSuccessor(), ...blockersOf(probe, [...verdicts.flat(), ...successorsOf(probe)])]
+    : [...gates, ...blockersOf(probe, verdicts.flat())];
   const any = (end: 'from' | 'to'): string =>
     listed([...new Set(wanted.map((move) => storeNames([move[end].id])))], 'or');
   const need = t('{from} holds more than {to} by over a Region’s size', {
@@ -440,44 +456,53 @@ function replicaBalance(probe: Probe): Finding[] {
     to: any('to'),
   });
   return barred(
-    hindrance(need),
+    blocker(need),
     t('PD cannot move a replica of Region {region}', { region }),
-    bars,
+    blockers,
   );
 }
 
-function leaderBalance(probe: Probe): Finding[] {
+function leaderBalance(probe: PdProbe): PdFinding[] {
   const { view, known, region } = probe;
   const source = view.stores.get(known.leader?.storeId ?? 0);
   if (source === undefined) return [];
   const from = source.id;
   const store = storeNames([from]);
   const followers = followersOf(probe);
-  const targets = (peers: readonly Peer[]): Filtered[] =>
+  const targets = (peers: readonly Peer[]): FilterVerdict[] =>
     peers.map((peer) => ({
       store: peer.storeId,
       bar: balance.barToLeading(view, known, from, peer),
     }));
-  const cannot = (needs: Hindrance[], gates: Hindrance[], verdicts: Filtered[]): Finding[] => {
-    const bars = [...gates, ...hindrances(probe, verdicts)];
+  const cannot = (
+    needs: PdBlocker[],
+    gates: PdBlocker[],
+    verdicts: FilterVerdict[],
+  ): PdFinding[] => {
+    const blockers = [...gates, ...blockersOf(probe, verdicts)];
     const statement = t('PD cannot move the leader of Region {region}', { region });
-    return needs.flatMap((need) => barred(need, statement, bars.length > 0 ? bars : [noHeir()]));
+    return needs.flatMap((need) =>
+      barred(need, statement, blockers.length > 0 ? blockers : [noSuccessor()]),
+    );
   };
   if (view.isEvicted(from)) {
     const name = view.isSlow(from) ? 'evict-slow-store-scheduler' : 'evict-leader-scheduler';
-    const needs = hindrances(probe, [{ store: from, bar: 'evicted' }]);
-    return cannot(needs, schedulerBar(probe, name), targets(followers));
+    const needs = blockersOf(probe, [{ store: from, bar: 'evicted' }]);
+    return cannot(needs, schedulerBlocker(probe, name), targets(followers));
   }
   const grants = followers
     .filter(({ storeId }) => view.isGranted(storeId) && !view.isGranted(from))
     .flatMap(({ storeId: id }) =>
       cannot(
-        hindrances(probe, [{ store: id, bar: 'granted' }]),
-        schedulerBar(probe, 'grant-leader-scheduler'),
+        blockersOf(probe, [{ store: id, bar: 'granted' }]),
+        schedulerBlocker(probe, 'grant-leader-scheduler'),
         onRegion(probe, balance.barToGranting(view, known, id), id),
       ),
     );
-  const gates = [...schedulerBar(probe, 'balance-leader-scheduler'), ...slotBar(probe, 'leader')];
+  const gates = [
+    ...schedulerBlocker(probe, 'balance-leader-scheduler'),
+    ...slotBlocker(probe, 'leader'),
+  ];
   const wanted = followers.filter(({ storeId }) => balance.leadsTooMany(view, from, storeId));
   const tolerance = view.settings['schedule.leader-tolerance'];
   if (wanted.length === 0) {
@@ -497,19 +522,19 @@ function leaderBalance(probe: Probe): Finding[] {
     ...onRegion(probe, balance.barToBalancing(view, known), from),
     ...targets(wanted),
   ];
-  return [...grants, ...cannot([hindrance(need)], gates, verdicts)];
+  return [...grants, ...cannot([blocker(need)], gates, verdicts)];
 }
 
-function heat(probe: Probe): Finding[] {
+function hotRegionBalance(probe: PdProbe): PdFinding[] {
   const { view, known, region } = probe;
   const bar = balance.barToBalancing(view, known);
-  const bars = [
-    ...schedulerBar(probe, 'balance-hot-region-scheduler'),
-    ...slotBar(probe, 'hot-region'),
-    ...hindrances(probe, bar === 'hot' ? [] : onRegion(probe, bar, known.leader?.storeId ?? 0)),
+  const blockers = [
+    ...schedulerBlocker(probe, 'balance-hot-region-scheduler'),
+    ...slotBlocker(probe, 'hot-region'),
+    ...blockersOf(probe, bar === 'hot' ? [] : onRegion(probe, bar, known.leader?.storeId ?? 0)),
   ];
-  const none = hindrance(t('no move that its filters allow would relieve the busiest store'));
-  const need = hindrance(t('Region {region} is hot', { region }));
+  const none = blocker(t('no move that its filters allow would relieve the busiest store'));
+  const need = blocker(t('Region {region} is hot', { region }));
   const statement = t('PD does not spread the load of Region {region}', { region });
-  return barred(need, statement, bars.length > 0 ? bars : [none]);
+  return barred(need, statement, blockers.length > 0 ? blockers : [none]);
 }

@@ -16,20 +16,20 @@ import type { StoreInfo } from '../../../../tikv/pd/message.ts';
 import { RegionTree, type KnownRegion } from '../../../../tikv/pd/regions.ts';
 import type { SchedulerName } from '../../../../tikv/pd/schedulers.ts';
 import { StoreLimits } from '../../../../tikv/pd/store-limit.ts';
-import { StoreList, type KnownStore, type Patience } from '../../../../tikv/pd/stores.ts';
+import { StoreList, type KnownStore, type LivenessTimeouts } from '../../../../tikv/pd/stores.ts';
 import { ClusterView, type ViewParts } from '../../../../tikv/pd/view.ts';
 import { peerOn } from '../../../../tikv/raftstore/region.ts';
 import { isPdGroup, pdNode } from '../../../topics/cluster/pd-group.ts';
-import { leaderOf } from '../../../topics/cluster/questions.ts';
-import { having, newest, type Asked } from '../../../topics/journal/search.ts';
+import { leaderOf } from '../../../topics/cluster/selectors.ts';
+import { having, newest, type Query } from '../../../topics/journal/search.ts';
 import { editionAt } from '../../../topics/rules/decision-overrides.ts';
 import type { PdState } from '../../../state/pd.ts';
 import { linkKey, type World } from '../../../state/world.ts';
 import { lastElection } from '../causes/elections.ts';
 
 /** PD's view for a question about one Region. */
-export interface Probe {
-  readonly asked: Asked;
+export interface PdProbe {
+  readonly asked: Query;
   readonly region: RegionId;
   readonly parts: ViewParts;
   readonly view: ClusterView;
@@ -40,7 +40,7 @@ export interface Probe {
 export class OneRegionView extends ClusterView {
   readonly #region: RegionId;
 
-  constructor({ parts, region }: Probe) {
+  constructor({ parts, region }: PdProbe) {
     super(parts);
     this.#region = region;
   }
@@ -51,18 +51,20 @@ export class OneRegionView extends ClusterView {
 }
 
 /** Builds PD's view for a question about a Region. Returns null if PD does not know the Region's leader. */
-export function probeOf(asked: Asked, region: RegionId): Probe | null {
-  const parts = partsOf(asked);
+export function probeOf(query: Query, region: RegionId): PdProbe | null {
+  const parts = partsOf(query);
   const known = parts.regions.byId(region);
-  return known?.leader ? { asked, region, parts, view: new ClusterView(parts), known } : null;
+  return known?.leader
+    ? { asked: query, region, parts, view: new ClusterView(parts), known }
+    : null;
 }
 
 /**
  * Rebuilds PD's state from the `World`. The `World` does not track store limit tokens or past stuck operators, so the
  * view assumes that all tokens are available and that no operator got stuck.
  */
-function partsOf(asked: Asked): ViewParts {
-  const { world } = asked;
+function partsOf(query: Query): ViewParts {
+  const { world } = query;
   const { pd, settings, at: now } = world;
   const runsFor = (name: SchedulerName) => (store: StoreId) =>
     pd.schedulers.some((each) => each.name === name && each.stores.includes(store));
@@ -71,12 +73,12 @@ function partsOf(asked: Asked): ViewParts {
     ({ plan, status, createdAt, step }) =>
       [plan.regionId, { ...plan, status, createdAt, startedAt: createdAt, step }] as const,
   );
-  const stores = Object.values(pd.stores).map((store) => knownStore(asked, store));
+  const stores = Object.values(pd.stores).map((store) => knownStore(query, store));
   return {
     now,
     settings,
-    stores: new StoreList(() => patienceIn(settings), stores),
-    regions: new RegionTree(Object.values(pd.regions).map((each) => knownRegion(asked, each))),
+    stores: new StoreList(() => storeTimeoutsIn(settings), stores),
+    regions: new RegionTree(Object.values(pd.regions).map((each) => knownRegion(query, each))),
     operators: new Map(operators),
     placement: { ...pd, maxReplicas: pd.maxReplicas ?? settings['replication.max-replicas'] },
     rng: newRng(0, 'why'),
@@ -86,12 +88,12 @@ function partsOf(asked: Asked): ViewParts {
     isGranted: runsFor('grant-leader-scheduler'),
     limits: new StoreLimits(),
     setbacks: new Map(),
-    splitAt: (region) => splitAt(asked, region),
-    broken: [...world.broken, ...lackedBy(editionAt(asked, world.records))],
+    splitAt: (region) => splitAt(query, region),
+    broken: [...world.broken, ...lackedBy(editionAt(query, world.records))],
   };
 }
 
-const patienceIn = (settings: Settings): Patience => ({
+const storeTimeoutsIn = (settings: Settings): LivenessTimeouts => ({
   disconnect: microsOf(settings['pd.max-store-disconnect']),
   down: microsOf(settings['pd.max-store-down-time']),
 });
@@ -99,34 +101,34 @@ const patienceIn = (settings: Settings): Patience => ({
 const startOfPd = (world: World): Micros =>
   isPdGroup(world) ? world.pd.group.since : (world.nodes[pdNode(world)]?.bootedAt ?? 0);
 
-function splitAt(asked: Asked, region: RegionId): Micros {
-  const given = newest(
-    asked,
+function splitAt(query: Query, region: RegionId): Micros {
+  const allocated = newest(
+    query,
     'pd/split-ids-given',
     ({ event }) => event.regionId === region || event.ids.some((ids) => ids.regionId === region),
   );
-  return Math.max(given?.at ?? 0, startOfPd(asked.world));
+  return Math.max(allocated?.at ?? 0, startOfPd(query.world));
 }
 
 /** Returns the time at which a store stopped or was cut off from PD, or null if it is running and connected. */
-export function silentSince(asked: Asked, from: NodeId): Micros | null {
-  const { world } = asked;
+export function silentSince(query: Query, from: NodeId): Micros | null {
+  const { world } = query;
   const to = pdNode(world);
   const node = world.nodes[from];
   if (node !== undefined && node.status !== 'up') return node.since;
   if (world.links[linkKey(from, to)]?.cut !== true) return null;
-  return newest(asked, 'network/cut', having({ from, to }))?.at ?? 0;
+  return newest(query, 'network/cut', having({ from, to }))?.at ?? 0;
 }
 
 /**
  * Rebuilds PD's entry for a store. PD does not report whether a deleted store is alive, so its liveness is inferred
  * from how long it has been silent.
  */
-function knownStore(asked: Asked, { id, state, labels }: StoreInfo): KnownStore {
-  const { pd, settings, at } = asked.world;
-  const { disconnect, down } = patienceIn(settings);
+function knownStore(query: Query, { id, state, labels }: StoreInfo): KnownStore {
+  const { pd, settings, at } = query.world;
+  const { disconnect, down } = storeTimeoutsIn(settings);
   const stats = pd.stats[id] ?? null;
-  const silence = at - Math.max(silentSince(asked, storeNode(id)) ?? at, startOfPd(asked.world));
+  const silence = at - Math.max(silentSince(query, storeNode(id)) ?? at, startOfPd(query.world));
   if (state === 'Offline' || state === 'Tombstone') {
     const membership = state === 'Offline' ? 'Removing' : 'Removed';
     const liveness =
@@ -149,28 +151,28 @@ export const isReported = (world: World, region: RegionId): boolean =>
  * Estimates when PD last got a report of the Region. Reports come from the actual leader, even if PD knows another. If
  * that leader cannot reach PD, they stopped when it fell silent or when it was elected, whichever came later.
  */
-function reportedAt(asked: Asked, region: RegionId): Micros {
-  const leader = leaderOf(asked.world, region)?.store;
-  const since = leader === undefined ? null : silentSince(asked, leader);
-  if (since === null) return asked.world.at;
-  return Math.max(since, lastElection(asked, region, asked.world.at)?.at ?? 0);
+function reportedAt(query: Query, region: RegionId): Micros {
+  const leader = leaderOf(query.world, region)?.store;
+  const since = leader === undefined ? null : silentSince(query, leader);
+  if (since === null) return query.world.at;
+  return Math.max(since, lastElection(query, region, query.world.at)?.at ?? 0);
 }
 
 /** Rebuilds PD's entry for a Region. */
 function knownRegion(
-  asked: Asked,
+  query: Query,
   { region, leader, term }: PdState['regions'][RegionId],
 ): KnownRegion {
-  const { world } = asked;
+  const { world } = query;
   if (!isReported(world, region.id))
     return { region, leader: null, term, pending: [], down: [], flow: newFlow() };
-  const said = world.pd.flow[region.id];
+  const reported = world.pd.flow[region.id];
   const peersOn = (stores: readonly StoreId[] = []) =>
     stores.flatMap((id) => peerOn(region, id) ?? []);
   const flow = {
-    ...(said === undefined ? newFlow() : flowFrom(said)),
-    since: reportedAt(asked, region.id),
+    ...(reported === undefined ? newFlow() : flowFrom(reported)),
+    since: reportedAt(query, region.id),
   };
-  const down = peersOn(said?.down).map((peer) => ({ peer, downSeconds: 0 }));
-  return { region, leader, term, pending: peersOn(said?.pending), down, flow };
+  const down = peersOn(reported?.down).map((peer) => ({ peer, downSeconds: 0 }));
+  return { region, leader, term, pending: peersOn(reported?.pending), down, flow };
 }

@@ -10,7 +10,7 @@ import {
   leaderOf,
   membersIn,
   replicasOf,
-} from '../../../topics/cluster/questions.ts';
+} from '../../../topics/cluster/selectors.ts';
 import {
   during,
   having,
@@ -19,7 +19,7 @@ import {
   last,
   newest,
   present,
-  type Asked,
+  type Query,
   type RecordOf,
 } from '../../../topics/journal/search.ts';
 import { neededWords } from '../../../topics/raft/quorum-words.ts';
@@ -33,60 +33,64 @@ import { lastIndexAt } from '../causes/catching-up.ts';
 import {
   answer,
   cause,
-  decided,
-  decisive,
-  explained,
-  outcome,
+  verdictAnswer,
+  decisiveVerdict,
+  withCauses,
+  effectCause,
   unexplained,
   type Cause,
-  type Root,
+  type AnswerRoot,
 } from '../answer/cause.ts';
 import { regionWaits } from '../causes/disk-waits.ts';
 import {
-  election,
+  electionCause,
   lastElection,
   leaderLost,
-  leadership,
+  whyLeader,
   ledUntil,
   raftTrigger,
 } from '../causes/elections.ts';
-import { explain, type Explanation, type Topic } from '../blame/explanation.ts';
+import { explainTopic, type Explanation, type WhyTopic } from '../blame/explanation.ts';
 import { acknowledgment, noMajority, shortfallWords } from '../causes/majority.ts';
 import { whyEntryLost, whyRecovering } from '../causes/recovery.ts';
 import { operationOfCall, requestOf } from '../causes/requests.ts';
 import { mentions } from '../blame/rule-causes.ts';
 import { whyOrdered } from '../causes/scheduling.ts';
 import { silenceWords } from './why-down.ts';
-import { longestWay } from '../../../topics/cluster/zone.ts';
+import { maxLatency } from '../../../topics/cluster/zone.ts';
 import { regionAt } from '../../../topics/raft/past-state.ts';
-import { led } from '../answer/claims.ts';
-import { decisionsIn, ruleAlone } from '../../../topics/rules/decisions.ts';
+import { ledClaim } from '../answer/claims.ts';
+import { decisionsIn, ruleStatus } from '../../../topics/rules/decisions.ts';
 import type { Decision } from '../../../topics/rules/decision.ts';
 
-export function whyEntry(asked: Asked, entry: Entry): Explanation {
+export function whyEntry(query: Query, entry: EntryRef): Explanation {
   const { region, index } = entry;
-  return explain(asked, {
-    ...entryTopic(asked, entry),
+  return explainTopic(query, {
+    ...entryTopic(query, entry),
     region,
     concerns: (violation) =>
       mentions(violation, ['region'], region) && mentions(violation, ['index', 'from'], index),
   });
 }
 
-function entryTopic(asked: Asked, entry: Entry): Topic {
-  const { world } = asked;
+function entryTopic(query: Query, entry: EntryRef): WhyTopic {
+  const { world } = query;
   const { index, region } = entry;
-  const lost = whyEntryLost(asked, region, index);
-  const source = sourceOf(asked, entry, world.at);
+  const lost = whyEntryLost(query, region, index);
+  const source = sourceOf(query, entry, world.at);
   const isApplied = index <= (leaderOf(world, region)?.applied ?? Infinity);
-  const fate = [
-    ...commitOf(asked, entry, world.at),
-    ...(isApplied ? [] : regionWaits(asked, region, present(asked))),
+  const progressCauses = [
+    ...commitOf(query, entry, world.at),
+    ...(isApplied ? [] : regionWaits(query, region, present(query))),
   ];
-  const { appended, committed } = historyOf(asked, entry, world.at);
-  const root = explained(entryProgress(asked, entry), () => [...lost, ...fate, ...source]);
-  const name = entryName(asked, entry);
-  const about = (state: string, causes?: Cause[]): Topic => {
+  const { appended, committed } = historyOf(query, entry, world.at);
+  const root = withCauses(entryProgress(query, entry), () => [
+    ...lost,
+    ...progressCauses,
+    ...source,
+  ]);
+  const name = entryName(query, entry);
+  const about = (state: string, causes?: Cause[]): WhyTopic => {
     const question = t(
       '{state, select, lost {Why was {entry} lost?} absent {Why is there no {entry}?} open {Why is {entry} not committed?} committed {Why is {entry} committed?} other {Why is {entry} in the log?}}',
       { state, entry: name },
@@ -96,12 +100,12 @@ function entryTopic(asked: Asked, entry: Entry): Topic {
   if (lost.length > 0) return about('lost', lost);
   const isInLog = replicasOf(world, region).some(({ log }) => log.lastIndex >= index);
   if (index <= RAFT_INIT_LOG_INDEX || !isInLog) return { ...about('absent'), isDecided: true };
-  if (!isCommitted(asked, entry)) {
-    const [first] = fate;
+  if (!isCommitted(query, entry)) {
+    const [first] = progressCauses;
     const stuck = t('{entry} cannot be committed', { entry: name });
     return {
-      ...about('open', fate),
-      ...(!first && !root.record && unhindered(asked, entry, root)),
+      ...about('open', progressCauses),
+      ...(!first && !root.record && unblockedTopic(query, entry, root)),
       effect: first?.kind === 'action' ? stuck : first && shortfallWords(first),
       since: appended?.at,
       claims: [{ type: 'committed', region, index, store: null, at: null }],
@@ -116,7 +120,7 @@ function entryTopic(asked: Asked, entry: Entry): Topic {
     'Entry {index} is from term {older}, so its own copies did not count in term {term}.',
     { index, older: older ?? 0, term: event.term },
   );
-  const decisions = decisionsIn(asked, committed);
+  const decisions = decisionsIn(query, committed);
   const decision = decisions.find(({ rule }) => rule === 'raft/commit-current-term') ?? null;
   const termRule = { ...answer(committed, decision?.override ? '' : uncounted), decision };
   const claims = [{ type: 'committed', region, index, store: id.node, at }] as const;
@@ -134,19 +138,23 @@ function entryTopic(asked: Asked, entry: Entry): Topic {
  * Explains an uncommitted entry that has no known obstacle. The wait is called normal only if the entry is recent and
  * the store that appended it is still the leader. Otherwise the answer admits that it has no reason.
  */
-function unhindered(asked: Asked, entry: Entry, root: Root): Pick<Topic, 'answer' | 'plain'> {
-  const { world } = asked;
-  const { appended } = historyOf(asked, entry, world.at);
+function unblockedTopic(
+  query: Query,
+  entry: EntryRef,
+  root: AnswerRoot,
+): Pick<WhyTopic, 'answer' | 'plain'> {
+  const { world } = query;
+  const { appended } = historyOf(query, entry, world.at);
   const leader = leaderOf(world, entry.region)?.store;
-  const trip = longestWay(world);
+  const trip = maxLatency(world);
   const sync = world.settings['disk.fsync'] + world.settings['disk.fsync-jitter'];
   const age = world.at - (appended?.at ?? 0);
   // Allow for two syncs, because a follower's disk write may have to wait for the previous one.
   if (appended === null || leader !== appended.id.node || age > 2 * (trip + microsOf(sync)))
-    return { answer: explained(unexplained(asked, root.sentence), root.because) };
+    return { answer: withCauses(unexplained(query, root.sentence), root.because) };
   const plain = t(
     'Nothing has gone wrong so far: {store} appended {entry} only {time} ago, and is waiting for a majority',
-    { store: nodeName(leader), entry: entryName(asked, entry), time: duration(age) },
+    { store: nodeName(leader), entry: entryName(query, entry), time: duration(age) },
   );
   return { answer: root, plain };
 }
@@ -155,35 +163,39 @@ function unhindered(asked: Asked, entry: Entry, root: Root): Pick<Topic, 'answer
  * Whether the entry has been committed. This checks the journal as well as the replicas, because a store can lose its
  * latest commit index when it restarts.
  */
-const isCommitted = (asked: Asked, entry: Entry): boolean =>
-  replicasOf(asked.world, entry.region).some(({ commit }) => commit >= entry.index) ||
-  historyOf(asked, entry, asked.world.at).committed !== null;
+const isCommitted = (query: Query, entry: EntryRef): boolean =>
+  replicasOf(query.world, entry.region).some(({ commit }) => commit >= entry.index) ||
+  historyOf(query, entry, query.world.at).committed !== null;
 
 /** Describes whether an entry is absent, uncommitted or committed, without attaching any causes. */
-export function entryProgress(asked: Asked, entry: Entry): Root {
+export function entryProgress(query: Query, entry: EntryRef): AnswerRoot {
   const { index, region } = entry;
-  const replicas = replicasOf(asked.world, region).toSorted((a, b) => b.commit - a.commit);
-  const leader = leaderOf(asked.world, region);
+  const replicas = replicasOf(query.world, region).toSorted((a, b) => b.commit - a.commit);
+  const leader = leaderOf(query.world, region);
   const [best] = leader === null ? replicas : [leader];
   if (best === undefined)
     return answer(null, t('No store has a replica of Region {region}.', { region }));
   const first = RAFT_INIT_LOG_INDEX + 1;
   if (index < first) return answer(null, t('A Region’s log begins with entry {first}.', { first }));
   const holder = [best, ...replicas].find(({ log }) => log.lastIndex >= index);
-  if (holder === undefined) return absent(asked, best, entry);
-  return isCommitted(asked, entry) ? commitState(asked, entry) : uncommitted(asked, holder, entry);
+  if (holder === undefined) return absent(query, best, entry);
+  return isCommitted(query, entry) ? commitState(query, entry) : uncommitted(query, holder, entry);
 }
 
-function absent(asked: Asked, { store, log: { lastIndex } }: Replica, wanted: Entry): Root {
-  const { region, index } = wanted;
-  const entry = entryName(asked, wanted);
+function absent(
+  query: Query,
+  { store, log: { lastIndex } }: Replica,
+  target: EntryRef,
+): AnswerRoot {
+  const { region, index } = target;
+  const entry = entryName(query, target);
   const cut = newest(
-    asked,
+    query,
     'raft/truncated',
     ({ id, at, event }) =>
       event.region === region &&
       event.from <= index &&
-      lastIndexAt(asked, { store: id.node, region }, at - 1) >= index,
+      lastIndexAt(query, { store: id.node, region }, at - 1) >= index,
   );
   const name = nodeName(cut?.id.node ?? store);
   const sentence =
@@ -197,35 +209,39 @@ function absent(asked: Asked, { store, log: { lastIndex } }: Replica, wanted: En
           '{store} deleted {entry}: it was not committed, and it conflicted with the leader’s log.',
           { store: name, entry },
         );
-  const decision = cut && ruleAlone(asked, 'raft/append-truncate', cut);
-  const bare = t('{store} deleted {entry}.', { store: name, entry });
-  return { ...answer(cut, decision?.override ? bare : sentence), decision, heading: bare };
+  const decision = cut && ruleStatus(query, 'raft/append-truncate', cut);
+  const shortSentence = t('{store} deleted {entry}.', { store: name, entry });
+  return {
+    ...answer(cut, decision?.override ? shortSentence : sentence),
+    decision,
+    heading: shortSentence,
+  };
 }
 
-function commitState(asked: Asked, wanted: Entry): Root {
-  const entry = entryName(asked, wanted);
-  const { committed } = historyOf(asked, wanted, asked.world.at);
+function commitState(query: Query, target: EntryRef): AnswerRoot {
+  const entry = entryName(query, target);
+  const { committed } = historyOf(query, target, query.world.at);
   if (committed === null)
-    return unexplained(asked, t('{entry} is committed.', { entry: capital(entry) }));
+    return unexplained(query, t('{entry} is committed.', { entry: capital(entry) }));
   const { term, by, verdicts, index: highest } = committed.event;
   const store = nodeName(committed.id.node);
   const time = clock(committed.at);
   const statement = t(
     '{store} committed {entry} at {time} in term {term}{by, select, force { by force, for an unsafe recovery} other {}}{isLast, select, true {} other {, along with everything up to entry {highest}}}',
-    { store, entry, time, term, by, isLast: highest === wanted.index, highest },
+    { store, entry, time, term, by, isLast: highest === target.index, highest },
   );
-  return decided(asked, committed, statement, decisive(verdicts, true));
+  return verdictAnswer(query, committed, statement, decisiveVerdict(verdicts, true));
 }
 
-function uncommitted(asked: Asked, best: Replica, wanted: Entry): Root {
-  const { world } = asked;
-  const { region, index } = wanted;
-  const entry = capital(entryName(asked, wanted));
+function uncommitted(query: Query, best: Replica, target: EntryRef): AnswerRoot {
+  const { world } = query;
+  const { region, index } = target;
+  const entry = capital(entryName(query, target));
   // A leader holds a commit back if the entry is from an earlier term.
-  const held = best.role === 'leader' ? newest(asked, 'raft/commit-held', isOf(best)) : null;
+  const held = best.role === 'leader' ? newest(query, 'raft/commit-held', isOf(best)) : null;
   if (held !== null && held.at >= best.since && held.event.index >= index)
-    return decided(
-      asked,
+    return verdictAnswer(
+      query,
       held,
       t('{entry} is not committed, although a majority has it', { entry }),
       held.event.verdict,
@@ -237,7 +253,7 @@ function uncommitted(asked: Asked, best: Replica, wanted: Entry): Root {
     )
     .map(({ store }) => store);
   const needed = neededWords(majoritiesOf(membersIn(world, region)));
-  const decision = lastCount(asked, best, index) ?? ruleAlone(asked, 'raft/commit-quorum');
+  const decision = lastCount(query, best, index) ?? ruleStatus(query, 'raft/commit-quorum');
   const copies =
     decision.override !== null
       ? t(
@@ -250,22 +266,22 @@ function uncommitted(asked: Asked, best: Replica, wanted: Entry): Root {
         );
   const sentence = paragraph([copies, missingWords(world, best, index)]);
   const leader = leaderOf(world, region);
-  const claims = leader === null ? [] : [led(leader, world.at)];
+  const claims = leader === null ? [] : [ledClaim(leader, world.at)];
   const heading = t('{entry} is not committed yet.', { entry });
   return { ...answer(null, sentence), decision, heading, claims };
 }
 
 /** Returns the leader's last failed quorum check for this entry, or null if there is none. */
-function lastCount(asked: Asked, replica: Replica, index: number): Decision | null {
+function lastCount(query: Query, replica: Replica, index: number): Decision | null {
   if (replica.role !== 'leader') return null;
   const { store, region, since } = replica;
-  const span = { from: since, to: asked.world.at };
-  const news = [
-    ...during(asked, 'raft/persisted', span, having({ region, index }, store)),
-    ...during(asked, 'raft/progress-changed', span, having({ region, matched: index }, store)),
+  const span = { from: since, to: query.world.at };
+  const updates = [
+    ...during(query, 'raft/persisted', span, having({ region, index }, store)),
+    ...during(query, 'raft/progress-changed', span, having({ region, matched: index }, store)),
   ];
   return (
-    news.toSorted((a, b) => b.n - a.n).flatMap((record) => decisionsIn(asked, record))[0] ?? null
+    updates.toSorted((a, b) => b.n - a.n).flatMap((record) => decisionsIn(query, record))[0] ?? null
   );
 }
 
@@ -283,7 +299,7 @@ function missingWords(world: World, holder: Replica, index: number): string | nu
   return silences.length > 0 ? asSentence(series(silences)) : null;
 }
 
-export interface Entry {
+export interface EntryRef {
   readonly region: RegionId;
   readonly index: number;
   /** The entry's term. If it is omitted, any entry at `index` matches. */
@@ -291,7 +307,7 @@ export interface Entry {
 }
 
 /** Names an entry. Each Region has its own log, so the name includes the Region if there are several. */
-export const entryName = ({ world }: Asked, { region, index }: Entry): string =>
+export const entryName = ({ world }: Query, { region, index }: EntryRef): string =>
   hasManyRegions(world)
     ? t('entry {index} of Region {region}', { index, region })
     : t('entry {index}', { index });
@@ -300,17 +316,17 @@ type Appended = RecordOf<'raft/appended'>;
 type Committed = RecordOf<'raft/committed'>;
 
 /** Finds the record in which a leader, as opposed to a follower, last appended this entry up to `at`. */
-function lastAppend(asked: Asked, { region, index, term }: Entry, at: Micros): Appended | null {
-  return last(asked, 'raft/appended', at, (record) => {
+function lastAppend(query: Query, { region, index, term }: EntryRef, at: Micros): Appended | null {
+  return last(query, 'raft/appended', at, (record) => {
     const entry = record.event.entries.find((each) => each.index === index);
     if (record.event.region !== region || !entry || entry.term !== (term ?? entry.term))
       return false;
-    const won = last(asked, 'raft/became-leader', record.at, having({ region, term: entry.term }));
+    const won = last(query, 'raft/became-leader', record.at, having({ region, term: entry.term }));
     // If the election is no longer on record, go by the trigger: only a follower appends in response to MsgAppend.
-    if (won === null) return raftTrigger(asked, record) !== 'MsgAppend';
+    if (won === null) return raftTrigger(query, record) !== 'MsgAppend';
     // A leader that died before it had saved its own entry appends it again as a follower.
     return (
-      won.id.node === record.id.node && (ledUntil(asked, won, record.at) ?? record.at) === record.at
+      won.id.node === record.id.node && (ledUntil(query, won, record.at) ?? record.at) === record.at
     );
   });
 }
@@ -319,12 +335,12 @@ function lastAppend(asked: Asked, { region, index, term }: Entry, at: Micros): A
 const isDecision = ({ by }: Committed['event']): boolean => by === 'quorum' || by === 'force';
 
 /** Finds the record in which a leader appended the entry, and the first one in which a leader committed it. */
-function historyOf(asked: Asked, entry: Entry, at: Micros) {
-  const appended = lastAppend(asked, entry, at);
+function historyOf(query: Query, entry: EntryRef, at: Micros) {
+  const appended = lastAppend(query, entry, at);
   const covers = ({ event }: Committed): boolean =>
     event.region === entry.region && isDecision(event) && event.index >= entry.index;
   const commits =
-    appended && during(asked, 'raft/committed', { from: appended.at, to: at }, covers);
+    appended && during(query, 'raft/committed', { from: appended.at, to: at }, covers);
   return { appended, committed: commits?.[0] ?? null };
 }
 
@@ -339,25 +355,25 @@ const isChanged = (decisions: readonly Decision[]): boolean =>
   decisions.some(({ override }) => override !== null);
 
 /** Explains how an entry was committed, or what has kept it from being committed up to `at`. */
-export function commitOf(asked: Asked, entry: Entry, at: Micros): Cause[] {
+export function commitOf(query: Query, entry: EntryRef, at: Micros): Cause[] {
   const { region, index } = entry;
-  const { appended, committed } = historyOf(asked, entry, at);
+  const { appended, committed } = historyOf(query, entry, at);
   if (appended === null) return [];
   // A later leader may have put another entry at this index.
-  const successor = lastAppend(asked, { region, index }, committed?.at ?? at);
+  const successor = lastAppend(query, { region, index }, committed?.at ?? at);
   const isReplaced = successor !== null && successor !== appended;
   const span = { from: appended.at, to: (isReplaced ? successor.at : committed?.at) ?? at };
-  const won = lastElection(asked, region, appended.at);
-  const heir = lastElection(asked, region, span.to);
-  const left = (won && ledUntil(asked, won, span.to)) ?? span.to;
+  const won = lastElection(query, region, appended.at);
+  const nextLeader = lastElection(query, region, span.to);
+  const left = (won && ledUntil(query, won, span.to)) ?? span.to;
   const delays = (): Cause[] => [
-    ...noMajority(asked, { store: appended.id.node, region }, { ...span, to: left }, { index }),
-    ...(won === null ? [] : leaderLost(asked, won, span)),
-    ...(heir === null || heir === won || isReplaced
+    ...noMajority(query, { store: appended.id.node, region }, { ...span, to: left }, { index }),
+    ...(won === null ? [] : leaderLost(query, won, span)),
+    ...(nextLeader === null || nextLeader === won || isReplaced
       ? []
-      : noMajority(asked, { store: heir.id.node, region }, { ...span, from: heir.at })),
+      : noMajority(query, { store: nextLeader.id.node, region }, { ...span, from: nextLeader.at })),
   ];
-  const name = entryName(asked, entry);
+  const name = entryName(query, entry);
   if (isReplaced) {
     const store = nodeName(appended.id.node);
     const rival = nodeName(successor.id.node);
@@ -366,17 +382,17 @@ export function commitOf(asked: Asked, entry: Entry, at: Micros): Cause[] {
       entry: name,
       rival,
     });
-    return [outcome(['replaced', index], appended, effect, delays)];
+    return [effectCause(['replaced', index], appended, effect, delays)];
   }
   if (committed === null) {
     const found = delays();
-    return found.length > 0 || won !== null ? found : leadership(asked, region, at);
+    return found.length > 0 || won !== null ? found : whyLeader(query, region, at);
   }
   const isOlder = olderTerm(appended, committed) !== null;
   const own = isOlder ? committed.event.index : index;
   const by = isOlder ? 'term' : committed.event.by;
-  const decisions = decisionsIn(asked, committed);
-  const verdict = decisive(committed.event.verdicts, true);
+  const decisions = decisionsIn(query, committed);
+  const verdict = decisiveVerdict(committed.event.verdicts, true);
   const decision = decisions.find(({ rule }) => rule === verdict?.rule) ?? null;
   const sentence = isChanged(decisions)
     ? asSentence(t('{node} committed {entry}', { node: nodeName(committed.id.node), entry: name }))
@@ -385,18 +401,18 @@ export function commitOf(asked: Asked, entry: Entry, at: Micros): Cause[] {
         { store: nodeName(committed.id.node), entry: name, by, own },
       );
   const because = (): Cause[] => [
-    ...acknowledgments(asked, own, appended.at, committed),
+    ...acknowledgments(query, own, appended.at, committed),
     ...delays(),
-    ...(by === 'force' ? whyRecovering(asked, committed) : []),
+    ...(by === 'force' ? whyRecovering(query, committed) : []),
   ];
   return [{ ...cause(['committed', index], committed, sentence, because), decision }];
 }
 
 /** Returns each store's first acknowledgment of the entry, oldest first. */
-function acknowledgments(asked: Asked, index: number, from: Micros, commit: Committed): Cause[] {
+function acknowledgments(query: Query, index: number, from: Micros, commit: Committed): Cause[] {
   const leader = { store: commit.id.node, region: commit.event.region };
-  const found = (regionAt(asked, leader, commit.at)?.peers ?? []).flatMap((peer) => {
-    const record = acknowledgment(asked, leader, peer, { from, to: commit.at, index });
+  const found = (regionAt(query, leader, commit.at)?.peers ?? []).flatMap((peer) => {
+    const record = acknowledgment(query, leader, peer, { from, to: commit.at, index });
     const store = nodeName(storeNode(peer.storeId));
     const sentence =
       record?.event.type === 'raft/persisted'
@@ -408,15 +424,15 @@ function acknowledgments(asked: Asked, index: number, from: Micros, commit: Comm
 }
 
 /** Explains why the leader appended this entry: for a client's request, for an admin command, or to begin its term. */
-export function sourceOf(asked: Asked, wanted: Entry, at: Micros): Cause[] {
-  const appended = lastAppend(asked, wanted, at);
+export function sourceOf(query: Query, target: EntryRef, at: Micros): Cause[] {
+  const appended = lastAppend(query, target, at);
   if (appended === null) return [];
-  const { region, index } = wanted;
+  const { region, index } = target;
   const isOurs = isOf({ store: appended.id.node, region });
   const store = nodeName(appended.id.node);
-  const entry = entryName(asked, wanted);
+  const entry = entryName(query, target);
   const instant = instantAt(appended.at);
-  const proposed = during(asked, 'raftstore/proposed', instant, isOurs).find(having({ index }));
+  const proposed = during(query, 'raftstore/proposed', instant, isOurs).find(having({ index }));
   if (proposed !== undefined) {
     const { client, request } = proposed.event;
     const effect = t('{store} appended {entry} for {client}', {
@@ -424,17 +440,17 @@ export function sourceOf(asked: Asked, wanted: Entry, at: Micros): Cause[] {
       entry,
       client: nodeName(client),
     });
-    const op = operationOfCall(asked, client, request, proposed);
-    return [outcome('fact', proposed, effect, () => requestOf(asked, op))];
+    const op = operationOfCall(query, client, request, proposed);
+    return [effectCause('fact', proposed, effect, () => requestOf(query, op))];
   }
-  const admin = during(asked, 'raftstore/admin-proposed', instant, isOurs).find(having({ index }));
+  const admin = during(query, 'raftstore/admin-proposed', instant, isOurs).find(having({ index }));
   if (admin !== undefined) {
     const { command } = admin.event;
     const effect = t('{store} appended {entry}, a {command} command', { store, entry, command });
     const ordered = /compact/i.test(command) ? null : admin;
-    return [outcome('fact', admin, effect, () => whyOrdered(asked, region, ordered))];
+    return [effectCause('fact', admin, effect, () => whyOrdered(query, region, ordered))];
   }
-  const [won] = during(asked, 'raft/became-leader', instant, isOurs);
+  const [won] = during(query, 'raft/became-leader', instant, isOurs);
   const topic = ['fact', index] as const;
   if (won === undefined)
     return [cause(topic, appended, t('{store} appended {entry}.', { store, entry }))];
@@ -443,5 +459,5 @@ export function sourceOf(asked: Asked, wanted: Entry, at: Micros): Cause[] {
     { store, entry },
   );
   const effect = t('{store} began its term with the empty {entry}', { store, entry });
-  return [{ ...cause(topic, appended, sentence, () => [election(asked, won)]), effect }];
+  return [{ ...cause(topic, appended, sentence, () => [electionCause(query, won)]), effect }];
 }

@@ -4,18 +4,18 @@ import { t } from '../../../../language/translate.ts';
 import { SECOND, type RegionId } from '../../../../tikv/ids.ts';
 import { rangesRead, splitKey } from '../../../../tikv/node/split-controller.ts';
 import { clock, shown } from '../../../state/format.ts';
-import { leaderOf } from '../../../topics/cluster/questions.ts';
-import { callId, type Sent } from '../../../topics/journal/calls.ts';
-import { during, having, newest, type Asked } from '../../../topics/journal/search.ts';
+import { leaderOf } from '../../../topics/cluster/selectors.ts';
+import { callId, type SendRecord } from '../../../topics/journal/calls.ts';
+import { during, having, newest, type Query } from '../../../topics/journal/search.ts';
 import { keysIn } from '../../../topics/network/message-kind.ts';
 import { answer } from '../answer/cause.ts';
 import type { Explanation } from '../blame/explanation.ts';
 import { mergeCause, mergesOf } from '../causes/scheduling.ts';
 
 /** Adds the Region's last merge and what keeps it from splitting to the answer about its leader. */
-export function withRange(asked: Asked, region: RegionId, usual: Explanation): Explanation {
-  if (asked.world.regions[region] === undefined) return usual;
-  const merged = lastMerge(asked, region);
+export function withRange(query: Query, region: RegionId, usual: Explanation): Explanation {
+  if (query.world.regions[region] === undefined) return usual;
+  const merged = lastMerge(query, region);
   const merge =
     merged &&
     t('Region {source} was merged into Region {region} at {time}.', {
@@ -23,26 +23,26 @@ export function withRange(asked: Asked, region: RegionId, usual: Explanation): E
       region,
       time: clock(merged.at),
     });
-  const remarks = [...usual.brief.remarks, merge, unsplitWords(asked, region)];
+  const remarks = [...usual.brief.remarks, merge, unsplitWords(query, region)];
   return {
     ...usual,
     brief: { ...usual.brief, remarks: remarks.filter((remark) => remark !== null) },
     roots: [
       ...usual.roots,
-      ...(merged ? [answer(null, '', () => [mergeCause(asked, merged)])] : []),
+      ...(merged ? [answer(null, '', () => [mergeCause(query, merged)])] : []),
     ],
     grounds: usual.grounds ?? usual.roots,
   };
 }
 
 /** The first record of the merge that gave the Region its current range, or null if it has split since or never merged. */
-function lastMerge(asked: Asked, region: RegionId) {
-  const merged = newest(asked, 'raftstore/region-merged', having({ region }));
+function lastMerge(query: Query, region: RegionId) {
+  const merged = newest(query, 'raftstore/region-merged', having({ region }));
   if (merged === null) return null;
   const isLater = ({ event }: { event: { region: RegionId; index: number } }): boolean =>
     event.region === region && event.index > merged.event.index;
-  if (newest(asked, 'raftstore/region-split', isLater) !== null) return null;
-  return mergesOf(asked, merged.event.source.id, merged.at)[0] ?? merged;
+  if (newest(query, 'raftstore/region-split', isLater) !== null) return null;
+  return mergesOf(query, merged.event.source.id, merged.at)[0] ?? merged;
 }
 
 /** The number of seconds of reads to examine, and the maximum sample size for the split key search. */
@@ -50,10 +50,10 @@ const SECONDS = 3;
 const SAMPLE_MAX = 200;
 
 /** Returns null unless the Region's leader serves enough reads for a load split, but no key would divide them. */
-function unsplitWords(asked: Asked, region: RegionId): string | null {
-  const threshold = asked.world.settings['split.qps-threshold'];
+function unsplitWords(query: Query, region: RegionId): string | null {
+  const threshold = query.world.settings['split.qps-threshold'];
   if (threshold === 0) return null;
-  const reads = recentReads(asked, region);
+  const reads = recentReads(query, region);
   const ranges = reads.flatMap(({ event: { message } }) =>
     'context' in message ? rangesRead(message) : [],
   );
@@ -73,19 +73,19 @@ function unsplitWords(asked: Asked, region: RegionId): string | null {
 }
 
 /** The read requests that the Region's leader has served recently. */
-function recentReads(asked: Asked, region: RegionId): Sent[] {
-  const { world } = asked;
+function recentReads(query: Query, region: RegionId): SendRecord[] {
+  const { world } = query;
   const store = leaderOf(world, region)?.store ?? '';
   const span = { from: world.at - SECONDS * SECOND, to: world.at };
   const served = new Set(
-    during(asked, 'raftstore/read-served', span, having({ region }, store)).map(
+    during(query, 'raftstore/read-served', span, having({ region }, store)).map(
       ({ event }) => `${event.client} ${event.request}`,
     ),
   );
   // A request may have waited in the store's queue for a long time.
   const sending = { ...span, from: span.from - 10 * SECOND };
   return during(
-    asked,
+    query,
     'network/sent',
     sending,
     (sent) => sent.event.to === store && served.has(`${sent.event.from} ${callId(sent)}`),

@@ -3,12 +3,12 @@
 import { paragraph, t } from '../../../../language/translate.ts';
 import { SECOND, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
 import { nodeName } from '../../../state/format.ts';
-import { during, having, type Asked } from '../../../topics/journal/search.ts';
+import { during, having, type Query } from '../../../topics/journal/search.ts';
 import { FULL } from '../../../state/bottleneck.ts';
 import { measureTraffic } from '../../../topics/traffic/measure.ts';
-import { answer, claiming, type Cause } from '../answer/cause.ts';
-import { explain, type Explanation } from '../blame/explanation.ts';
-import { sendersOfQueued, writersOf } from '../causes/crowds.ts';
+import { answer, withClaims, type Cause } from '../answer/cause.ts';
+import { explainTopic, type Explanation } from '../blame/explanation.ts';
+import { sendersOfQueued, writersOf } from '../causes/queueing.ts';
 
 const percentOf = (share: number): number => Math.round(100 * share);
 
@@ -17,19 +17,19 @@ const percentOf = (share: number): number => Math.round(100 * share);
  * saturated, that becomes the question, unless `isPressing` is set.
  */
 export function withProcessor(
-  asked: Asked,
+  query: Query,
   store: NodeId,
   role: Explanation,
   isPressing: boolean,
 ): Explanation {
-  const { busy = 0, serving = 0, copying = 0 } = measureTraffic(asked.world, 1).stores[store] ?? {};
+  const { busy = 0, serving = 0, copying = 0 } = measureTraffic(query.world, 1).stores[store] ?? {};
   if (percentOf(busy) === 0) return role;
-  const to = asked.world.traffic.current.second * SECOND;
+  const to = query.world.traffic.current.second * SECOND;
   const second = { from: to - SECOND, to: to - 1 };
   const isHere = having({}, store);
-  const copied = during(asked, 'cpu/copied', second, isHere);
+  const copied = during(query, 'cpu/copied', second, isHere);
   const costs = new Map<RegionId, number>();
-  for (const { event } of [...during(asked, 'cpu/served', second, isHere), ...copied])
+  for (const { event } of [...during(query, 'cpu/served', second, isHere), ...copied])
     costs.set(event.region, (costs.get(event.region) ?? 0) + event.cost);
   const region = [...costs].toSorted((a, b) => b[1] - a[1])[0]?.[0] ?? null;
   const sentence = paragraph([
@@ -48,7 +48,7 @@ export function withProcessor(
           { count: costs.size, region },
         ),
   ]);
-  const shares = claiming(answer(null, sentence), {
+  const shares = withClaims(answer(null, sentence), {
     type: 'busy',
     store,
     from: second.from,
@@ -60,16 +60,16 @@ export function withProcessor(
   if (busy < FULL || isPressing) return { ...role, roots: [...role.roots, shares] };
 
   const because = (): readonly Cause[] => {
-    const queued = during(asked, 'cpu/queued', second, isHere);
-    const { commands } = sendersOfQueued(asked, queued, queued.length);
-    const writers = copied.slice(-1).flatMap((each) => writersOf(asked, each));
+    const queued = during(query, 'cpu/queued', second, isHere);
+    const { commands } = sendersOfQueued(query, queued, queued.length);
+    const writers = copied.slice(-1).flatMap((each) => writersOf(query, each));
     return copying > serving ? [...writers, ...commands] : [...commands, ...writers];
   };
   const effect = t('{store}’s processor is {busy}% busy', {
     store: nodeName(store),
     busy: percentOf(busy),
   });
-  const { brief, roots, claims } = explain(asked, {
+  const { brief, roots, claims } = explainTopic(query, {
     question: t('Why is {store} busy?', { store: nodeName(store) }),
     answer: { ...shares, sentence: '', because },
     effect,

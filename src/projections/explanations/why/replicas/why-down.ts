@@ -2,27 +2,27 @@
 
 import { t } from '../../../../language/translate.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
-import { troubleWords } from '../../../topics/status/outage-words.ts';
-import { newest, present, type Asked } from '../../../topics/journal/search.ts';
+import { missingVoterWords } from '../../../topics/status/outage-words.ts';
+import { newest, present, type Query } from '../../../topics/journal/search.ts';
 import { clock, duration, nameIn, nodeName } from '../../../state/format.ts';
 import type { Replica } from '../../../state/raft.ts';
 import { linkKey, type World } from '../../../state/world.ts';
 import { commitMoment } from '../../../topics/transactions/commit-step-words.ts';
 import { answer, unexplained } from '../answer/cause.ts';
-import { explain, type Explanation } from '../blame/explanation.ts';
+import { explainTopic, type Explanation } from '../blame/explanation.ts';
 import {
   cuts,
-  linkTroubles,
-  standingFaults,
+  linkFaults,
+  activeLinkFaults,
   stopsOf,
   whyStopped,
-  type Stop,
-  type Way,
+  type NodeStop,
+  type LinkDirection,
 } from '../causes/obstacles.ts';
 
 /** Returns null if the node is running or does not exist. The node may be a store, a client or a PD member. */
-export function whyDown(asked: Asked, id: NodeId): Explanation | null {
-  const { world } = asked;
+export function whyDown(query: Query, id: NodeId): Explanation | null {
+  const { world } = query;
   const state = world.nodes[id];
   if (state === undefined || state.status === 'up') return null;
   const { status, since } = state;
@@ -35,23 +35,23 @@ export function whyDown(asked: Asked, id: NodeId): Explanation | null {
         ? t('its disk is gone for good')
         : t('it has been down for {time}', { time });
   // Only the newest stop explains the node's current status.
-  const stop = stopsOf(asked, id, present(asked)).at(-1);
+  const stop = stopsOf(query, id, present(query)).at(-1);
   const isPaused = status === 'paused';
   const known = isPaused ? t('{node} is paused.', { node }) : t('{node} is down.', { node });
-  return explain(asked, {
+  return explainTopic(query, {
     question: isPaused ? t('Why is {node} paused?', { node }) : t('Why is {node} down?', { node }),
     answer: stop
-      ? answer(stop, stopWords(asked, stop), () => whyStopped(asked, stop, id))
-      : unexplained(asked, known),
+      ? answer(stop, stopWords(query, stop), () => whyStopped(query, stop, id))
+      : unexplained(query, known),
     effect,
     claims: [{ type: 'down', node: id, status, since }],
   });
 }
 
-function stopWords(asked: Asked, { event, at, cause }: Stop): string {
-  const node = nameIn(asked.world, event.node);
+function stopWords(query: Query, { event, at, cause }: NodeStop): string {
+  const node = nameIn(query.world, event.node);
   const time = clock(at);
-  const trap = newest(asked, 'client/trap-met', ({ id }) => id.node === event.node);
+  const trap = newest(query, 'client/trap-met', ({ id }) => id.node === event.node);
   const moment = trap !== null && cause?.n === trap.id.n ? commitMoment(trap.event.step) : null;
   if (moment !== null) return t('{node} was killed {moment}, at {time}.', { node, moment, time });
   const how = event.type === 'node/killed' ? event.why : event.type.slice('node/'.length);
@@ -67,7 +67,7 @@ export function silenceWords(world: World, replica: Replica, silent: NodeId): st
   const progress =
     replica.role === 'leader' ? replica.progress.find((each) => each.store === silent) : undefined;
   const store = nodeName(silent);
-  if (world.nodes[silent]?.status !== 'up') return troubleWords(world, [silent]);
+  if (world.nodes[silent]?.status !== 'up') return missingVoterWords(world, [silent]);
   if (world.links[linkKey(asker, silent)]?.cut === true)
     return t('{store} is behind a cut link', { store });
   if (world.links[linkKey(silent, asker)]?.cut === true)
@@ -78,24 +78,27 @@ export function silenceWords(world: World, replica: Replica, silent: NodeId): st
     : t('{asker} has no answer from {store} yet', { asker: nodeName(asker), store });
 }
 
-export function whyLink(asked: Asked, way: Way): Explanation {
-  const { world } = asked;
-  const from = nameIn(world, way.from);
-  const to = nameIn(world, way.to);
-  if (world.links[linkKey(way.from, way.to)]?.cut === true) {
-    const cut = cuts(asked, way, present(asked));
-    return explain(asked, {
+export function whyLink(query: Query, direction: LinkDirection): Explanation {
+  const { world } = query;
+  const from = nameIn(world, direction.from);
+  const to = nameIn(world, direction.to);
+  if (world.links[linkKey(direction.from, direction.to)]?.cut === true) {
+    const cut = cuts(query, direction, present(query));
+    return explainTopic(query, {
       question: t('Why is the link from {from} to {to} cut?', { from, to }),
       answer: answer(null, t('The link from {from} to {to} is cut.', { from, to }), () => cut),
       effect: t('no message gets from {from} to {to}', { from, to }),
     });
   }
-  const faults = [...linkTroubles(asked, way, present(asked)), ...standingFaults(asked, way)];
+  const faults = [
+    ...linkFaults(query, direction, present(query)),
+    ...activeLinkFaults(query, direction),
+  ];
   const sentence =
     faults.length > 0
       ? t('The link from {from} to {to} is impaired.', { from, to })
       : t('Nothing is wrong: the link is open.');
-  return explain(asked, {
+  return explainTopic(query, {
     question: t('What is wrong with the link from {from} to {to}?', { from, to }),
     answer: answer(null, sentence, () => faults),
     effect: t('that is still in force'),

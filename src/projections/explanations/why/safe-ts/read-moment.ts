@@ -8,19 +8,19 @@ import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import { physicalOf } from '../../../../tikv/mvcc/timestamp.ts';
 import { duration, nameIn } from '../../../state/format.ts';
 import { during, having, last, latest } from '../../../topics/journal/search.ts';
-import type { Asked, Limit, RecordOf } from '../../../topics/journal/search.ts';
-import { fateOf, type Sent } from '../../../topics/journal/calls.ts';
-import type { Course } from '../../../topics/trace/path.ts';
+import type { Query, Limit, RecordOf } from '../../../topics/journal/search.ts';
+import { deliveryOf, type SendRecord } from '../../../topics/journal/calls.ts';
+import type { OpLifetime } from '../../../topics/trace/critical-path.ts';
 import { isStaleRead } from '../../../topics/transactions/staleness.ts';
-import { claiming, outcome, type Cause } from '../answer/cause.ts';
+import { withClaims, effectCause, type Cause } from '../answer/cause.ts';
 import { commandBehind, outages } from '../causes/obstacles.ts';
 import { pdOutages } from '../causes/pd-leadership.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
 import { settingAt } from '../../../topics/cluster/past-settings.ts';
 
-type Chosen = RecordOf<'client/stale-ts-chosen'>;
+type StaleTsRecord = RecordOf<'client/stale-ts-chosen'>;
 
-export interface Shift {
+export interface ReadShift {
   /** The moment that the read asked for. */
   readonly wanted: Micros;
   readonly cause: Cause;
@@ -32,28 +32,32 @@ const timeIn = (ts: number): Micros => microsOf(physicalOf(ts));
  * Converts the read's timestamp to simulated time by extrapolating from the closest earlier timestamp that PD issued.
  * The result is capped at the time when PD first issued a greater one.
  */
-function momentOf(asked: Asked, chosen: Chosen): Micros | null {
+function momentOf(query: Query, chosen: StaleTsRecord): Micros | null {
   const { readTs } = chosen.event;
-  const before = last(asked, 'pd/tso-given', chosen, ({ event }) => event.timestamp <= readTs);
-  if (before === null && asked.records.wholeFrom > 0) return null;
+  const before = last(query, 'pd/tso-given', chosen, ({ event }) => event.timestamp <= readTs);
+  if (before === null && query.records.wholeFrom > 0) return null;
   const since = { from: before?.at ?? 0, to: chosen.at };
-  const [after] = during(asked, 'pd/tso-given', since, ({ event }) => event.timestamp > readTs);
+  const [after] = during(query, 'pd/tso-given', since, ({ event }) => event.timestamp > readTs);
   const due = since.from + timeIn(readTs) - timeIn(before?.event.timestamp ?? 0);
   return Math.min(due, after?.at ?? Infinity);
 }
 
-const timestampIn = ({ event: { message } }: Sent): number | null =>
+const timestampIn = ({ event: { message } }: SendRecord): number | null =>
   message.type === 'pd-response' && message.answer.type === 'tso' ? message.answer.timestamp : null;
 
 /**
  * Explains how clock skew made a stale read see an earlier or later moment than it asked for. It examines the last
  * timestamp that the read chose before `limit`, and returns null if there was no significant skew.
  */
-export function shiftOf(asked: Asked, { op, client, started }: Course, limit: Limit): Shift | null {
+export function shiftOf(
+  query: Query,
+  { op, client, started }: OpLifetime,
+  limit: Limit,
+): ReadShift | null {
   const { request } = started.event;
   if (!isStaleRead(request) || request.at !== null) return null;
-  const chosen = last(asked, 'client/stale-ts-chosen', limit, having({ op }));
-  const moment = chosen && momentOf(asked, chosen);
+  const chosen = last(query, 'client/stale-ts-chosen', limit, having({ op }));
+  const moment = chosen && momentOf(query, chosen);
   if (chosen === null || moment === null) return null;
   const { readTs } = chosen.event;
   const ago = microsOf(request.read.agoMs);
@@ -61,7 +65,7 @@ export function shiftOf(asked: Asked, { op, client, started }: Course, limit: Li
   // instead. If its first choice lies in the future, it chooses again like any other stale read.
   const isSecond =
     last(
-      asked,
+      query,
       'client/stale-ts-chosen',
       chosen,
       (each) => each.event.op === op && each.n < chosen.n,
@@ -70,20 +74,20 @@ export function shiftOf(asked: Asked, { op, client, started }: Course, limit: Li
   const at = isBound && moment < chosen.at - ago ? started.at : chosen.at;
   const wanted = Math.max(0, at - ago);
   const isTaken =
-    last(asked, 'raftstore/safe-ts-changed', chosen, having({ safeTs: readTs })) ??
-    last(asked, 'pd/tso-given', chosen, having({ timestamp: readTs }));
+    last(query, 'raftstore/safe-ts-changed', chosen, having({ safeTs: readTs })) ??
+    last(query, 'pd/tso-given', chosen, having({ timestamp: readTs }));
   if (isBound && moment >= wanted && (isTaken || at < chosen.at)) return null;
   const heard = last(
-    asked,
+    query,
     'network/sent',
     chosen,
     (sent) =>
       sent.event.to === client &&
       timestampIn(sent) !== null &&
-      fateOf(asked, sent, at)?.event.type === 'network/delivered',
+      deliveryOf(query, sent, at)?.event.type === 'network/delivered',
   );
   if (heard === null) return null;
-  const arrivedAt = fateOf(asked, heard, at)?.at ?? at;
+  const arrivedAt = deliveryOf(query, heard, at)?.at ?? at;
   const by = moment - wanted;
   const byClient =
     timeIn(readTs) - Math.max(0, timeIn(timestampIn(heard) ?? 0) + at - arrivedAt - ago);
@@ -91,10 +95,10 @@ export function shiftOf(asked: Asked, { op, client, started }: Course, limit: Li
   const byPd = by - byClient + Math.min(wanted, arrivedAt - heard.at);
   // PD's timestamps advance in steps. Allow one step of error for the timestamp that the client received, and one for
   // the timestamp that `momentOf` used.
-  const slack = 2 * microsOf(settingAt(asked, 'pd.tso-update-physical-interval', at));
+  const slack = 2 * microsOf(settingAt(query, 'pd.tso-update-physical-interval', at));
   const [share, node] = (byClient - byPd) * by > 0 ? [byClient, client] : [byPd, heard.id.node];
   if (Math.abs(by) <= slack || share * Math.sign(by) <= slack) return null;
-  const found = shiftCause(asked, chosen, { node, by, since: Math.min(wanted, moment, heard.at) });
+  const found = shiftCause(query, chosen, { node, by, since: Math.min(wanted, moment, heard.at) });
   return found && { wanted, cause: found };
 }
 
@@ -102,9 +106,9 @@ export function shiftOf(asked: Asked, { op, client, started }: Course, limit: Li
  * Whether `change` still affected PD's timestamps at `since`. When the timestamps are ahead of PD's clock, their
  * physical part stands still until the clock catches up.
  */
-function lastsUntil(asked: Asked, change: JournalRecord, offset: Micros, since: Micros): boolean {
-  const from = last(asked, 'pd/tso-given', since)?.at ?? 0;
-  const [next] = during(asked, 'pd/tso-given', { from: change.at, to: from });
+function lastsUntil(query: Query, change: JournalRecord, offset: Micros, since: Micros): boolean {
+  const from = last(query, 'pd/tso-given', since)?.at ?? 0;
+  const [next] = during(query, 'pd/tso-given', { from: change.at, to: from });
   return next === undefined || timeIn(next.event.timestamp) - offset >= from;
 }
 
@@ -113,31 +117,31 @@ function lastsUntil(asked: Asked, change: JournalRecord, offset: Micros, since: 
  * timestamps the read depended on.
  */
 function shiftCause(
-  asked: Asked,
-  chosen: Chosen,
+  query: Query,
+  chosen: StaleTsRecord,
   { node, by, since }: { readonly node: NodeId; readonly by: Micros; readonly since: Micros },
 ): Cause | null {
-  const set = last(asked, 'node/clock-set', chosen, having({ node }));
+  const set = last(query, 'node/clock-set', chosen, having({ node }));
   // A PD that restarts or takes over continues from the last saved timestamp limit, which is ahead of its clock.
   const start = latest([
-    last(asked, 'node/booted', chosen, ({ event }) => event.node === node && event.incarnation > 1),
-    last(asked, 'pd/became-leader', chosen, having({}, node)),
+    last(query, 'node/booted', chosen, ({ event }) => event.node === node && event.incarnation > 1),
+    last(query, 'pd/became-leader', chosen, having({}, node)),
   ]);
   const { offset = 0, ppm = 0 } = set?.event ?? {};
-  const hasJumped = start !== null && last(asked, 'pd/tso-given', start) !== null;
+  const hasJumped = start !== null && last(query, 'pd/tso-given', start) !== null;
   const changes = [set, hasJumped ? start : null].filter(
-    (each) => each !== null && lastsUntil(asked, each, offset, since),
+    (each) => each !== null && lastsUntil(query, each, offset, since),
   );
   // A PD that resumes answers the waiting calls with timestamps from before its pause.
   const resumed =
-    during(asked, 'node/resumed', { from: since, to: chosen.at }, having({ node })).at(-1) ?? null;
+    during(query, 'node/resumed', { from: since, to: chosen.at }, having({ node })).at(-1) ?? null;
   const record = node === chosen.id.node ? set : (latest(changes) ?? (ppm === 0 ? resumed : set));
   if (record === null) return null;
   const effect = t(
     '{what, select, clock {the clock of {node}} pause {the old timestamps that {node} issued as it resumed} other {the jump in timestamps when {node} took over}} put the read {time} {isLater, select, true {later} other {earlier}} than the moment that it asked for',
     {
       what: record === set ? 'clock' : record === resumed ? 'pause' : 'jump',
-      node: nameIn(asked.world, node),
+      node: nameIn(query.world, node),
       time: duration(Math.abs(by)),
       isLater: by > 0,
     },
@@ -145,13 +149,13 @@ function shiftCause(
   const before = { from: record.at - 1, to: record.at };
   const because = (): Cause[] =>
     record === resumed
-      ? outages(asked, node, before)
+      ? outages(query, node, before)
       : [
           ...(set !== null && (record === set || set.event.offset !== 0)
-            ? commandBehind(asked, set)
+            ? commandBehind(query, set)
             : []),
-          ...(record === set ? [] : pdOutages(asked, before)),
+          ...(record === set ? [] : pdOutages(query, before)),
         ];
   const claim = { type: 'shifted', chosen: chosen.n, node, by } as const;
-  return claiming(outcome(['fact', 'shift'], chosen, effect, because), claim);
+  return withClaims(effectCause(['fact', 'shift'], chosen, effect, because), claim);
 }

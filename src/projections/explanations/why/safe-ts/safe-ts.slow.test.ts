@@ -1,13 +1,13 @@
 // Tests that Why distinguishes what holds a safe-ts back, and gives the same reason for a stale read that missed it.
 import { expect, test } from 'vitest';
 import { why, whyText } from '../why.ts';
-import { labAfter, type Lab } from '../../../../testing/harness/drivers/lab-after.ts';
+import { labAfter, type ClusterLab } from '../../../../testing/harness/drivers/lab-after.ts';
 import { runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 import { plainSpaces, whyOf } from '../../../../testing/harness/drivers/why-of.ts';
-import { Truth } from '../../../../testing/harness/oracles/why-oracle-truth.ts';
+import { GroundTruth } from '../../../../testing/harness/oracles/why-oracle-truth.ts';
 import { flawsOfClaim } from '../../../../testing/harness/oracles/why-oracle.ts';
 import { completions } from '../../../../lab/console/completions.ts';
-import { askedOf } from '../../../../lab/why-asked.ts';
+import { queryOf } from '../../../../lab/explain/why-context.ts';
 
 const ON = 'config set resolved-ts.enable true';
 const OFF = 'config set resolved-ts.enable false';
@@ -15,7 +15,7 @@ const WRITE = 'begin as T; put ann 2; commit';
 const DIES = `kill c1 at before-primary-commit; ${WRITE}; wait 5s`;
 const READ = 'c2: read ann --stale 2500ms --store s3';
 
-const after = (lines: string, zones = 1): Promise<Lab> =>
+const after = (lines: string, zones = 1): Promise<ClusterLab> =>
   labAfter(
     `${ON}; begin; put ann 1; commit; wait 2s; c2: read ann; wait 3500ms; ${lines}`.split('; '),
     [],
@@ -23,9 +23,9 @@ const after = (lines: string, zones = 1): Promise<Lab> =>
   );
 
 /** The one sentence and its remarks, once the oracle has confirmed their claims. */
-async function lead(lab: Lab, line: string): Promise<string> {
+async function lead(lab: ClusterLab, line: string): Promise<string> {
   const { text, brief, claims } = await whyOf(lab, line);
-  const truth = new Truth().follow(lab.journal.since(0));
+  const truth = new GroundTruth().follow(lab.journal.since(0));
   expect(claims.flatMap((claim) => flawsOfClaim(claim, truth, lab.conductor.now))).toEqual([]);
   return plainSpaces(text.split('\n', 1 + brief.remarks.length).join(' '));
 }
@@ -151,7 +151,7 @@ test('distance is no fault, even after it has changed, but a slow link within a 
 
 test('the records of idle rounds have reasons, and none is an operation', async () => {
   const { world, journal, conductor } = await after('wait 1s');
-  const asked = askedOf(world, journal, conductor.now);
+  const asked = queryOf(world, journal, conductor.now);
   const text = journal
     .since(0)
     .filter(

@@ -16,56 +16,56 @@ import {
   last,
   latest,
 } from '../../../topics/journal/search.ts';
-import type { Asked, Limit, Member, Span } from '../../../topics/journal/search.ts';
+import type { Query, Limit, ReplicaRef, Interval } from '../../../topics/journal/search.ts';
 import { duration, nodeName } from '../../../state/format.ts';
-import { callSent, type Sent } from '../../../topics/journal/calls.ts';
+import { callSent, type SendRecord } from '../../../topics/journal/calls.ts';
 import { blameAmong } from '../blame/blame.ts';
-import { chosenSteps, stepAt, stepNow, stepOf } from '../blame/brief-steps.ts';
-import { reasonOf, reasonSentence } from '../answer/brief.ts';
+import { chosenSteps, stepAt, stepNow, stepOf } from '../blame/summary-steps.ts';
+import { reasonOf, reasonSentence } from '../answer/summary.ts';
 import { appliedAt, whyBehind, whyMembership } from '../causes/catching-up.ts';
-import { answer, type Root } from '../answer/cause.ts';
-import { was, type Claim } from '../answer/claims.ts';
-import { upTo, type Journey } from '../waits/delays.ts';
+import { answer, type AnswerRoot } from '../answer/cause.ts';
+import { wasClaim, type WhyClaim } from '../answer/claims.ts';
+import { pruneCauses, type TracedOp } from '../waits/delays.ts';
 import { diskWaits } from '../causes/disk-waits.ts';
 import { lastElection, splitOff } from '../causes/elections.ts';
 import type { Explanation } from '../blame/explanation.ts';
 import {
   commandCause,
-  diskTroubles,
+  diskFaults,
   FULL_DISK,
-  linkTroubles,
+  linkFaults,
   stopsOf,
   whyStopped,
 } from '../causes/obstacles.ts';
 import { operationOfCall } from '../causes/requests.ts';
 import {
-  claimIn,
-  ENABLE,
-  held,
+  leaderInfoIn,
+  RESOLVED_TS_ENABLE,
+  safeTsBlocker,
   lastRound,
-  leaderHold,
-  paceAt,
+  leaderBlocker,
+  roundTimingAt,
   slowRound,
-  type Hold,
+  type SafeTsBlocker,
 } from './rounds.ts';
 import { mergeCause, whyOrdered } from '../causes/scheduling.ts';
 import { causedBy } from '../blame/suspects.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
-import { wordOf } from '../../../topics/wording/line-word.ts';
+import { wordOf } from '../../../topics/wording/console-word.ts';
 import { lastStart, stateAt, type PastState } from '../../../topics/raft/past-state.ts';
 import { isLeading } from '../../../topics/cluster/replica-state.ts';
 import { whyStarting } from '../causes/starting.ts';
-import { shiftOf, type Shift } from './read-moment.ts';
+import { shiftOf, type ReadShift } from './read-moment.ts';
 import { isStaleRead } from '../../../topics/transactions/staleness.ts';
 import { mayAdvise } from '../../../topics/wording/advice.ts';
 import { changeOf, settingAt } from '../../../topics/cluster/past-settings.ts';
-import { ruleAlone } from '../../../topics/rules/decisions.ts';
+import { ruleStatus } from '../../../topics/rules/decisions.ts';
 
 /** The most keys to list in the read command that is suggested for clearing a transaction's locks. */
 const KEYS_NAMED = 8;
 
 /** The lag of a replica's safe-ts. The replica had `safeTs` at `to`, and PD issued that timestamp at `from`. */
-interface Lag extends Member, Span {
+interface Lag extends ReplicaRef, Interval {
   readonly safeTs: number;
   /** The longest lag that a healthy replica in this role can have. */
   readonly usual: Micros;
@@ -76,175 +76,180 @@ interface Lag extends Member, Span {
   readonly started: JournalRecord | null;
 }
 
-function lagOf(asked: Asked, { store, region }: Member, limit: Limit, safeTs: number): Lag {
-  const past = stateAt(asked, { store, region }, limit);
+function lagOf(query: Query, { store, region }: ReplicaRef, limit: Limit, safeTs: number): Lag {
+  const past = stateAt(query, { store, region }, limit);
   const to = past.at;
   // Take the time at which PD issued the timestamp from the journal, if possible. The timestamp's physical part is less
   // reliable, because PD's clock can be skewed and timestamps can jump ahead when PD restarts.
-  const issued = last(asked, 'pd/tso-given', to, ({ event }) => event.timestamp <= safeTs);
+  const issued = last(query, 'pd/tso-given', to, ({ event }) => event.timestamp <= safeTs);
   const from = issued?.at ?? Math.min(to, 1000 * physicalOf(safeTs));
 
   const isLeader = isLeading(past.state);
   const usual = Math.max(
     ...[from, to]
-      .map((at) => paceAt(asked, at))
+      .map((at) => roundTimingAt(query, at))
       .map(({ interval, trip }) => (isLeader ? 1 : 2) * interval + 2 * trip),
   );
-  const started = lastStart(asked, { store, region }, to);
+  const started = lastStart(query, { store, region }, to);
   const isLate = safeTs === 0 || to - from > usual;
   return { store, region, from, to, safeTs, usual, isLate, isLeader, past, started };
 }
 
 /** Finds what held the safe-ts back, or returns null if the records show nothing. */
-function holdOf(asked: Asked, lag: Lag): Hold | null {
+function blockerOf(query: Query, lag: Lag): SafeTsBlocker | null {
   const { store, region, to, safeTs } = lag;
   const name = nodeName(store);
-  const set = changeOf(asked, ENABLE, to);
-  if (!settingAt(asked, ENABLE, to)) return set && held('off', set, offWords(), commandCause(set));
-  const [start] = lag.past.state === 'starting' ? whyStarting(asked, store, to) : [];
+  const set = changeOf(query, RESOLVED_TS_ENABLE, to);
+  if (!settingAt(query, RESOLVED_TS_ENABLE, to))
+    return set && safeTsBlocker('off', set, offWords(), commandCause(set));
+  const [start] = lag.past.state === 'starting' ? whyStarting(query, store, to) : [];
   if (start !== undefined)
-    return held('starting', start.record, t('{store} was still starting', { store: name }), [
-      start,
-    ]);
-  const installing = last(asked, 'raftstore/snapshot-installing', to, isOf(lag));
-  const installed = last(asked, 'raftstore/snapshot-installed', to, isOf(lag));
-  const created = last(asked, 'raftstore/peer-created', to, isOf(lag));
+    return safeTsBlocker(
+      'starting',
+      start.record,
+      t('{store} was still starting', { store: name }),
+      [start],
+    );
+  const installing = last(query, 'raftstore/snapshot-installing', to, isOf(lag));
+  const installed = last(query, 'raftstore/snapshot-installed', to, isOf(lag));
+  const created = last(query, 'raftstore/peer-created', to, isOf(lag));
   const empty = latest([installing, (created?.n ?? -1) > (lag.started?.n ?? -1) ? created : null]);
   if (safeTs === 0 && empty !== null && empty.n > (installed?.n ?? -1)) {
     const effect = t(
       '{store} {isInstalling, select, true {was installing a snapshot} other {had no data of the Region yet}}',
       { store: name, isInstalling: empty === installing },
     );
-    return held('snapshot', empty, effect, whyLagging(asked, lag));
+    return safeTsBlocker('snapshot', empty, effect, whyLagging(query, lag));
   }
   const change = last(
-    asked,
+    query,
     'raftstore/region-changed',
     to,
-    having({ region }, lastRound(asked, region, to)?.id.node),
+    having({ region }, lastRound(query, region, to)?.id.node),
   );
   if (
     change?.event.to.peers.every(({ storeId }) => storeNode(storeId) !== store) &&
     change.n > (lag.started?.n ?? -1)
   ) {
     const effect = t('{store} had been removed from Region {region}', { store: name, region });
-    return held('removed', change, effect, whyOrdered(asked, region, change));
+    return safeTsBlocker('removed', change, effect, whyOrdered(query, region, change));
   }
-  const isFor = (sent: Sent): boolean => sent.event.to === store && !!claimIn(sent, region);
+  const isFor = (sent: SendRecord): boolean =>
+    sent.event.to === store && !!leaderInfoIn(sent, region);
   const life = { from: Math.max(lag.from, lag.started?.at ?? 0), to };
-  const checks = during(asked, 'network/sent', life, isFor);
-  const arrivals = during(asked, 'network/delivered', life, having({ to: store }));
+  const checks = during(query, 'network/sent', life, isFor);
+  const arrivals = during(query, 'network/delivered', life, having({ to: store }));
   const arrived = new Set(arrivals.map(({ event: { sent } }) => idText(sent)));
   const heard = checks.filter(({ id }) => arrived.has(idText(id)));
-  const { interval, trip } = paceAt(asked, to);
+  const { interval, trip } = roundTimingAt(query, to);
   // A follower's safe-ts reflects the leader's state when it sent the last CheckLeader, so examine the leader at that
   // moment. If the next CheckLeader is overdue, examine the leader at `to` instead.
   const fed = [heard.at(-1), checks.at(-1)].find(
     (sent) => sent && !lag.isLeader && to - sent.at <= interval + trip,
   );
   return (
-    unapplied(asked, lag, heard) ??
+    unapplied(query, lag, heard) ??
     undelivered(
-      asked,
+      query,
       lag,
       checks.filter(({ n }) => n > (heard.at(-1)?.n ?? -1)),
     ) ??
-    (safeTs === 0 ? freshStart(asked, lag) : null) ??
-    leaderHold(asked, region, fed?.at ?? to) ??
-    (lag.isLate ? (freshStart(asked, lag) ?? slowRound(asked, lag)) : null)
+    (safeTs === 0 ? freshStart(query, lag) : null) ??
+    leaderBlocker(query, region, fed?.at ?? to) ??
+    (lag.isLate ? (freshStart(query, lag) ?? slowRound(query, lag)) : null)
   );
 }
 
 const offWords = (): string => t('resolved-ts was switched off');
 
-function whyLagging(asked: Asked, lag: Lag, from = lag.to) {
+function whyLagging(query: Query, lag: Lag, from = lag.to) {
   const { store, region, to } = lag;
   const disk = [
-    ...diskWaits(asked, lag, instantAt(to)),
-    ...diskTroubles(asked, store, { from, to }, FULL_DISK),
+    ...diskWaits(query, lag, instantAt(to)),
+    ...diskFaults(query, store, { from, to }, FULL_DISK),
   ];
-  const leader = (lastElection(asked, region, to) ?? lastRound(asked, region, to))?.id.node ?? null;
-  return disk.length > 0 ? disk : whyBehind(asked, lag, leader, to);
+  const leader = (lastElection(query, region, to) ?? lastRound(query, region, to))?.id.node ?? null;
+  return disk.length > 0 ? disk : whyBehind(query, lag, leader, to);
 }
 
 /** Returns the resolved timestamp and index in a CheckLeader, if that timestamp would raise the safe-ts. */
-function newsIn(sent: Sent, { region, safeTs }: Lag) {
-  const { state = null } = claimIn(sent, region) || {};
+function newerStateIn(sent: SendRecord, { region, safeTs }: Lag) {
+  const { state = null } = leaderInfoIn(sent, region) || {};
   return state !== null && state.ts > safeTs ? state : null;
 }
 
-function unapplied(asked: Asked, lag: Lag, heard: readonly Sent[]): Hold | null {
-  const applied = appliedAt(asked, lag, lag.to);
-  const sent = heard.find((each) => (newsIn(each, lag)?.index ?? 0) > applied);
+function unapplied(query: Query, lag: Lag, heard: readonly SendRecord[]): SafeTsBlocker | null {
+  const applied = appliedAt(query, lag, lag.to);
+  const sent = heard.find((each) => (newerStateIn(each, lag)?.index ?? 0) > applied);
   if (sent === undefined) return null;
   const effect = t('{store} had not applied entry {index}, which a newer safe-ts requires', {
     store: nodeName(lag.store),
-    index: newsIn(sent, lag)?.index ?? 0,
+    index: newerStateIn(sent, lag)?.index ?? 0,
   });
-  const decision = ruleAlone(asked, 'resolved-ts/wait-for-index', sent);
-  return { ...held('unapplied', sent, effect, whyLagging(asked, lag, sent.at)), decision };
+  const decision = ruleStatus(query, 'resolved-ts/wait-for-index', sent);
+  return { ...safeTsBlocker('unapplied', sent, effect, whyLagging(query, lag, sent.at)), decision };
 }
 
-function undelivered(asked: Asked, lag: Lag, missing: readonly Sent[]): Hold | null {
-  const news = missing.filter((sent) => newsIn(sent, lag) !== null);
-  const first = news.find(({ id }) => id.node === news.at(-1)?.id.node);
+function undelivered(query: Query, lag: Lag, missing: readonly SendRecord[]): SafeTsBlocker | null {
+  const newer = missing.filter((sent) => newerStateIn(sent, lag) !== null);
+  const first = newer.find(({ id }) => id.node === newer.at(-1)?.id.node);
   if (first === undefined) return null;
-  const wait = { from: first.at, to: lag.to, awaited: (sent: Sent) => news.includes(sent) };
-  const causes = linkTroubles(asked, first.event, wait);
+  const wait = { from: first.at, to: lag.to, awaited: (sent: SendRecord) => newer.includes(sent) };
+  const causes = linkFaults(query, first.event, wait);
   const effect = t('CheckLeader from {leader} had not reached {store}', {
     leader: nodeName(first.id.node),
     store: nodeName(lag.store),
   });
-  return causes.length === 0 ? null : held('link', first, effect, causes);
+  return causes.length === 0 ? null : safeTsBlocker('link', first, effect, causes);
 }
 
 /**
  * Finds a recent event, such as a restart or a merge, that explains the lag. After such an event, even a healthy
  * replica needs one or two resolved-ts rounds to catch up.
  */
-function freshStart(asked: Asked, lag: Lag): Hold | null {
+function freshStart(query: Query, lag: Lag): SafeTsBlocker | null {
   const { store, region, to, started } = lag;
-  const set = changeOf(asked, ENABLE, to);
-  const merged = last(asked, 'raftstore/region-merged', to, isOf(lag));
-  const installed = last(asked, 'raftstore/snapshot-installed', to, isOf(lag));
-  const resumed = last(asked, 'node/resumed', to, having({ node: store }));
+  const set = changeOf(query, RESOLVED_TS_ENABLE, to);
+  const merged = last(query, 'raftstore/region-merged', to, isOf(lag));
+  const installed = last(query, 'raftstore/snapshot-installed', to, isOf(lag));
+  const resumed = last(query, 'node/resumed', to, having({ node: store }));
   const record = latest([set, started, merged, installed, resumed]);
   if (record === null || to - record.at > lag.usual) return null;
-  const split = splitOff(asked, region, to);
-  const booted = last(asked, 'node/booted', record, having({ node: store })) ?? record;
+  const split = splitOff(query, region, to);
+  const booted = last(query, 'node/booted', record, having({ node: store })) ?? record;
   const back = record === resumed ? resumed : booted;
-  const stops = stopsOf(asked, store, { from: back.at - 1, to: back.at })
+  const stops = stopsOf(query, store, { from: back.at - 1, to: back.at })
     .slice(-1)
-    .flatMap((stop) => whyStopped(asked, stop, store));
-  const ways = [
+    .flatMap((stop) => whyStopped(query, stop, store));
+  const reasons = [
     ['on', record === set && []],
-    ['merge', record === merged && [mergeCause(asked, merged)]],
-    ['snapshot', record.at === installed?.at && whyLagging(asked, { ...lag, to: record.at })],
+    ['merge', record === merged && [mergeCause(query, merged)]],
+    ['snapshot', record.at === installed?.at && whyLagging(query, { ...lag, to: record.at })],
     ['resume', record === resumed && stops],
-    ['restart', lastStart(asked, lag, booted.at - 1) && stops],
-    ['split', split && whyOrdered(asked, split.event.region, split)],
+    ['restart', lastStart(query, lag, booted.at - 1) && stops],
+    ['split', split && whyOrdered(query, split.event.region, split)],
   ] as const;
-  const [how = 'new', causes] = ways.find(([, found]) => found) ?? [];
+  const [how = 'new', causes] = reasons.find(([, found]) => found) ?? [];
   const effect = t(
     '{how, select, on {resolved-ts had only just been switched on} merge {Region {region} had just merged, which keeps the lower safe-ts of the two} snapshot {{store} had only just installed a snapshot} resume {{store} had only just resumed} restart {{store} had just restarted, and a safe-ts is kept only in memory} split {{store} had only just applied the split that made Region {region}} other {{store}’s replica had only just started}}',
     { how, region, store: nodeName(store) },
   );
-  return held('fresh', record, effect, causes || whyMembership(asked, lag, to));
+  return safeTsBlocker('fresh', record, effect, causes || whyMembership(query, lag, to));
 }
 
 /** Returns sentences about the lock that held back the resolved timestamp: who took it, and how it goes away. */
-function lockRemarks(asked: Asked, { event, id, at }: JournalRecord): string[] {
+function lockRemarks(query: Query, { event, id, at }: JournalRecord): string[] {
   if (event.type !== 'resolved-ts/resolved' || event.lock === null) return [];
   const { key, startTs, isInMemory } = event.lock;
-  const begun = last(asked, 'client/txn-prewriting', at, having({ startTs }));
-  const since = { from: begun?.at ?? at, to: asked.world.at };
-  const isDead = begun !== null && deathsIn(asked, begun.id.node, since).length > 0;
-  const removals = during(asked, 'mvcc/lock-removed', { ...since, from: at }, having({ key }));
+  const begun = last(query, 'client/txn-prewriting', at, having({ startTs }));
+  const since = { from: begun?.at ?? at, to: query.world.at };
+  const isDead = begun !== null && deathsIn(query, begun.id.node, since).length > 0;
+  const removals = during(query, 'mvcc/lock-removed', { ...since, from: at }, having({ key }));
   const owner = t(
     '{client} took that lock{isDead, select, true {, and died afterward} other {}}.',
     { client: nodeName(begun?.id.node ?? id.node), isDead },
   );
-  const { clients, nodes } = asked.world;
+  const { clients, nodes } = query.world;
   const running = Object.keys(clients).filter((node) => nodes[node]?.status === 'up');
   const client = running.find((node) => node !== begun?.id.node) ?? running[0];
   const keys = [...new Set([key, ...(begun?.event.keys ?? [])])]
@@ -268,20 +273,20 @@ function lockRemarks(asked: Asked, { event, id, at }: JournalRecord): string[] {
  * Explains why a safe-ts lags. `statement` describes the symptom, such as a refused read. For a stale read, `wanted` is
  * the point in time that the client asked to read at.
  */
-function findingOf(asked: Asked, lag: Lag, statement: string, wanted: Micros | null = null) {
+function findingOf(query: Query, lag: Lag, statement: string, wanted: Micros | null = null) {
   const { store, region, to, safeTs, isLate, isLeader } = lag;
-  const found = holdOf(asked, lag);
-  const isOn = settingAt(asked, ENABLE, to);
-  const { interval } = paceAt(asked, to);
+  const found = blockerOf(query, lag);
+  const isOn = settingAt(query, RESOLVED_TS_ENABLE, to);
+  const { interval } = roundTimingAt(query, to);
   const rounds = (isLeader ? 1 : 2) * interval;
   // If the lag is within the normal range, only a lock is worth blaming. The exception is a read for a time after the
   // resolved-ts round that the lock held back: that read would have been too recent even without the lock.
   const isLocked = found?.hold === 'lock' && found.record.at >= (wanted ?? 0);
   const hold = isLate || !isOn || isLocked || to - lag.from > rounds ? found : null;
   const kind = hold?.hold ?? (isOn ? (isLate ? 'unknown' : 'ordinary') : 'off');
-  const causes = upTo(hold === null ? [] : [hold], wanted === null ? to + 1 : to);
-  const blame = blameAmong(asked, causes, region);
-  const deed = blame?.reason.root.kind === 'command' ? blame : null;
+  const causes = pruneCauses(hold === null ? [] : [hold], wanted === null ? to + 1 : to);
+  const blame = blameAmong(query, causes, region);
+  const commandBlame = blame?.reason.root.kind === 'command' ? blame : null;
   const ordinary = t(
     'even a healthy {role, select, leader {leader lags by up to a round} learner {learner lags by one to two rounds} other {follower lags by one to two rounds}} of {time}, plus travel time',
     { role: isLeader ? 'leader' : lag.past.state, time: duration(interval) },
@@ -289,7 +294,7 @@ function findingOf(asked: Asked, lag: Lag, statement: string, wanted: Micros | n
   const because = hold?.effect ?? (isOn ? (isLate ? null : ordinary) : offWords());
   const clause =
     because === null ? t('{effect}, and Loom cannot tell why', { effect: statement }) : statement;
-  const claims: Claim[] = [
+  const claims: WhyClaim[] = [
     {
       type: 'safe-ts',
       store,
@@ -300,28 +305,37 @@ function findingOf(asked: Asked, lag: Lag, statement: string, wanted: Micros | n
       hold: kind,
       n: hold?.record.n ?? null,
     },
-    was(lag.past),
+    wasClaim(lag.past),
   ];
-  if (deed !== null) claims.push(causedBy(deed.suspect, lag));
+  if (commandBlame !== null) claims.push(causedBy(commandBlame.suspect, lag));
   if (because === null) claims.push({ type: 'cannot-tell', isKept: true });
-  const remarks = hold?.hold === 'lock' ? lockRemarks(asked, hold.record) : [];
-  if (!asked.world.settings[ENABLE] && !isOn && mayAdvise('config'))
+  const remarks = hold?.hold === 'lock' ? lockRemarks(query, hold.record) : [];
+  if (!query.world.settings[RESOLVED_TS_ENABLE] && !isOn && mayAdvise('config'))
     remarks.push(t('Switch it on with: config set resolved-ts.enable true'));
   if (hold !== null && wanted !== null && to - wanted < rounds)
     remarks.unshift(t('A read this recent can miss anyway: {ordinary}.', { ordinary }));
-  const plain = { ...reasonOf({ kind: 'none', clause }), because };
-  const reason = deed ? { ...deed.reason, effect: statement, because } : plain;
-  const own = answer(null, wanted === null ? reasonSentence(plain) : '', () => causes);
-  const roots: Root[] = [{ ...own, isInBrief: true }];
-  return { reason, remarks, claims, roots, root: deed?.step ?? null, turns: causes.map(stepOf) };
+  const simpleReason = { ...reasonOf({ kind: 'none', clause }), because };
+  const reason = commandBlame
+    ? { ...commandBlame.reason, effect: statement, because }
+    : simpleReason;
+  const own = answer(null, wanted === null ? reasonSentence(simpleReason) : '', () => causes);
+  const roots: AnswerRoot[] = [{ ...own, isInBrief: true }];
+  return {
+    reason,
+    remarks,
+    claims,
+    roots,
+    root: commandBlame?.step ?? null,
+    turns: causes.map(stepOf),
+  };
 }
 
 function shiftFinding(
-  asked: Asked,
-  { cause }: Shift,
+  query: Query,
+  { cause }: ReadShift,
   statement: string,
 ): ReturnType<typeof findingOf> {
-  const blame = blameAmong(asked, [cause], null);
+  const blame = blameAmong(query, [cause], null);
   const reason = blame
     ? { ...blame.reason, effect: statement }
     : reasonOf({ kind: 'none', clause: statement });
@@ -337,20 +351,20 @@ function shiftFinding(
 }
 
 /** Explains a replica's safe-ts. Returns null if the store is not running or has no such replica. */
-export function whySafeTs(asked: Asked, member: Member): Explanation | null {
-  const { world } = asked;
+export function whySafeTs(query: Query, member: ReplicaRef): Explanation | null {
+  const { world } = query;
   const { region } = member;
   const replica = world.replicas[member.store]?.[region];
   if (!replica || world.nodes[member.store]?.status !== 'up') return null;
   const store = nodeName(member.store);
-  const lag = lagOf(asked, member, world.at, replica.safeTs);
+  const lag = lagOf(query, member, world.at, replica.safeTs);
   const statement =
     lag.safeTs === 0
       ? t('{store} has no safe-ts', { store })
       : t('{store}’s safe-ts is {time} behind', { store, time: duration(lag.to - lag.from) });
-  const { reason, remarks, claims, roots, ...steps } = findingOf(asked, lag, statement);
+  const { reason, remarks, claims, roots, ...steps } = findingOf(query, lag, statement);
   const question = t('What holds back {store}’s safe-ts in Region {region}?', { store, region });
-  const end = stepNow(asked, asSentence(statement), member.store);
+  const end = stepNow(query, asSentence(statement), member.store);
   const chosen = chosenSteps({ ...steps, symptom: null, end });
   return { brief: { question, reason, remarks, trace: null, ...chosen }, roots, claims };
 }
@@ -359,44 +373,44 @@ export function whySafeTs(asked: Asked, member: Member): Explanation | null {
  * Explains a stale read that was newer than the safe-ts, so that a replica rejected it or a leader had to use its
  * lease. Returns null for any other operation.
  */
-export function missedSafeTs(asked: Asked, journey: Journey) {
+export function missedSafeTs(query: Query, journey: TracedOp) {
   const { op, client, trace, started } = journey;
   if (!isStaleRead(started.event.request)) return null;
   const miss = [
     ...during(
-      asked,
+      query,
       'raftstore/request-refused',
       trace,
       ({ event }) => event.error.type === 'DataIsNotReady',
     ),
-    ...during(asked, 'raftstore/read-served', trace, having({ path: 'local' })),
+    ...during(query, 'raftstore/read-served', trace, having({ path: 'local' })),
   ].find((record) => {
     const { request } = record.event;
     const sent =
-      record.event.client === client && callSent(asked, client, request, record)?.event.message;
+      record.event.client === client && callSent(query, client, request, record)?.event.message;
     const isStale = sent && 'context' in sent && sent.context.read === 'stale';
-    return isStale && operationOfCall(asked, client, request, record) === op;
+    return isStale && operationOfCall(query, client, request, record) === op;
   });
-  const chosen = miss && last(asked, 'client/stale-ts-chosen', miss, having({ op }));
+  const chosen = miss && last(query, 'client/stale-ts-chosen', miss, having({ op }));
   if (!miss || !chosen) return null;
   const { id, at, event } = miss;
   const member = { store: id.node, region: event.region };
-  const changed = last(asked, 'raftstore/safe-ts-changed', miss, isOf(member));
-  const isKept = changed !== null && changed.n > (lastStart(asked, member, at)?.n ?? -1);
+  const changed = last(query, 'raftstore/safe-ts-changed', miss, isOf(member));
+  const isKept = changed !== null && changed.n > (lastStart(query, member, at)?.n ?? -1);
   const refusal = 'error' in event && 'safeTs' in event.error ? event.error : null;
-  const lag = lagOf(asked, member, miss, refusal?.safeTs ?? (isKept ? changed.event.safeTs : 0));
+  const lag = lagOf(query, member, miss, refusal?.safeTs ?? (isKept ? changed.event.safeTs : 0));
   const short = 1000 * (physicalOf(chosen.event.readTs) - physicalOf(lag.safeTs));
   const store = nodeName(id.node);
   const statement = t(
     '{store} {isRefused, select, true {refused the stale read} other {needed its lease for the stale read}}',
     { store, isRefused: refusal !== null },
   );
-  const shift = shiftOf(asked, journey, miss);
+  const shift = shiftOf(query, journey, miss);
   // Blame clock skew only if the safe-ts was high enough for the time that the client meant to read at.
   const finding =
     shift !== null && lag.safeTs > 0 && shift.wanted <= lag.from
-      ? shiftFinding(asked, shift, statement)
-      : findingOf(asked, lag, statement, lag.from + short);
+      ? shiftFinding(query, shift, statement)
+      : findingOf(query, lag, statement, lag.from + short);
   const gap =
     lag.safeTs === 0
       ? t('{store} had no safe-ts.', { store })
@@ -404,7 +418,7 @@ export function missedSafeTs(asked: Asked, journey: Journey) {
           store,
           time: duration(at - lag.from),
         });
-  const again = during(asked, 'client/stale-ts-chosen', trace, having({ op }))
+  const again = during(query, 'client/stale-ts-chosen', trace, having({ op }))
     .filter(({ n }) => n > chosen.n)
     .map(() =>
       t('PD had not issued that timestamp yet, so {client} chose an earlier one.', {

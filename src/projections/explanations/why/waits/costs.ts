@@ -2,14 +2,14 @@
 
 import type { Micros, RegionId } from '../../../../tikv/ids.ts';
 import { lengthOf, timeOf, within } from '../../../topics/trace/spans.ts';
-import type { Asked } from '../../../topics/journal/search.ts';
+import type { Query } from '../../../topics/journal/search.ts';
 import { blameAmong, blameOn, type Blame } from '../blame/blame.ts';
 import type { Cause } from '../answer/cause.ts';
 import type { Delay } from './delays.ts';
-import { awaitedKey, isHop, longestFirst } from './stretches.ts';
+import { awaitedKey, isHop, longestFirst } from './path-segments.ts';
 import {
-  besides,
-  commandOf,
+  otherSuspects,
+  commandOfCause,
   disturbances,
   isFault,
   isWork,
@@ -18,7 +18,7 @@ import {
 import type { Suspect } from '../blame/suspects.ts';
 import { treeOf } from '../answer/chain.ts';
 
-interface Dearest {
+interface CostliestDelay {
   /** The longest wait of the kind that took the most time, and that kind's total time. */
   readonly delay: Delay;
   readonly time: Micros;
@@ -27,7 +27,7 @@ interface Dearest {
 }
 
 /** Groups the items by key, and sorts the groups by total time, longest first. */
-export function tally<Item extends Pick<Delay, 'from' | 'to'>>(
+export function groupByTime<Item extends Pick<Delay, 'from' | 'to'>>(
   items: readonly Item[],
   keyOf: (item: Item) => unknown,
 ): [Item, ...Item[]][] {
@@ -37,8 +37,8 @@ export function tally<Item extends Pick<Delay, 'from' | 'to'>>(
   return [...groups.values()].toSorted((a, b) => timeOf(b) - timeOf(a));
 }
 
-function longestOf(delays: readonly Delay[], suspects: readonly Suspect[]): Dearest | null {
-  const [alike = []] = tally(delays, awaitedKey);
+function longestOf(delays: readonly Delay[], suspects: readonly Suspect[]): CostliestDelay | null {
+  const [alike = []] = groupByTime(delays, awaitedKey);
   const [delay] = longestFirst(alike);
   const isOpen = alike.some((each) => each.isOpen);
   return delay ? { delay: { ...delay, isOpen }, time: timeOf(alike), suspects } : null;
@@ -49,33 +49,34 @@ function suspectsOf(delay: Delay): Suspect[] {
   // A command that is not a fault explains a wait for another request only if it delayed that request for at least half
   // as long. The same applies to each wait in between.
   const isSlight = ({ path, cause }: Suspect): boolean =>
-    !isFault(commandOf(cause)) &&
+    !isFault(commandOfCause(cause)) &&
     path.some(({ took = Infinity }, i) =>
       path.slice(0, i).some((outer) => 2 * took < (outer.took ?? 0)),
     );
   const all = disturbances(treeOf([delay.cause]).filter((each) => !isSlight(each)));
   const isOwn = ({ path, cause }: Suspect): boolean =>
-    path.length === 1 && nodesNamed(commandOf(cause)).some((node) => delay.nodes.includes(node));
+    path.length === 1 &&
+    nodesNamed(commandOfCause(cause)).some((node) => delay.nodes.includes(node));
   const first = (isHop(delay) ? all.find(isOwn) : undefined) ?? all[0];
-  return first === undefined ? [] : [first, ...besides(first, all)];
+  return first === undefined ? [] : [first, ...otherSuspects(first, all)];
 }
 
 /** Returns the costliest wait, with its blame and the fault responsible, or null if the operation never waited. */
-export function dearestDelay(asked: Asked, delays: readonly Delay[], called: RegionId | null) {
-  const dearest = charged(delays);
-  if (dearest === null) return null;
-  const { delay, suspects } = dearest;
+export function costliestDelay(query: Query, delays: readonly Delay[], called: RegionId | null) {
+  const costliest = attributeDelays(delays);
+  if (costliest === null) return null;
+  const { delay, suspects } = costliest;
   const [suspect, ...others] = suspects;
   const region = delay.gap?.region ?? called;
   if (suspect)
-    return { ...dearest, blame: blameOn(asked, suspect, others, region), fault: suspect };
-  const { rivals, ...own } = ofOneRival(asked, delays, dearest, region);
-  const found = ordinaryBlame(asked, own.delay.cause, region);
+    return { ...costliest, blame: blameOn(query, suspect, others, region), fault: suspect };
+  const { rivals, ...own } = ofOneRival(query, delays, costliest, region);
+  const found = ordinaryBlame(query, own.delay.cause, region);
   const blame = found && {
     ...found,
     reason: { ...found.reason, more: found.reason.more + rivals },
   };
-  const fault = blame && isFault(commandOf(blame.suspect.cause)) ? blame.suspect : null;
+  const fault = blame && isFault(commandOfCause(blame.suspect.cause)) ? blame.suspect : null;
   // A fault that was found behind this one wait does not explain the others of its kind.
   return { ...own, blame, fault, time: fault ? lengthOf(own.delay) : own.time };
 }
@@ -85,29 +86,29 @@ export function dearestDelay(asked: Asked, delays: readonly Delay[], called: Reg
  * waits down to those behind the command that cost the most, and counts the other commands as `rivals`.
  */
 function ofOneRival(
-  asked: Asked,
+  query: Query,
   delays: readonly Delay[],
-  dearest: Dearest,
+  costliest: CostliestDelay,
   region: RegionId | null,
-): Dearest & { readonly rivals: number } {
-  const { delay, suspects } = dearest;
-  if (delay.cost !== 'conflict' && delay.cost !== 'lock') return { ...dearest, rivals: 0 };
+): CostliestDelay & { readonly rivals: number } {
+  const { delay, suspects } = costliest;
+  if (delay.cost !== 'conflict' && delay.cost !== 'lock') return { ...costliest, rivals: 0 };
   const alike = delays.filter((each) => awaitedKey(each) === awaitedKey(delay));
-  const [most = [], ...others] = tally(
+  const [most = [], ...others] = groupByTime(
     alike,
-    ({ cause }) => ordinaryBlame(asked, cause, region)?.suspect.cause.record.n,
+    ({ cause }) => ordinaryBlame(query, cause, region)?.suspect.cause.record.n,
   );
-  return { ...(longestOf(most, suspects) ?? dearest), rivals: others.length };
+  return { ...(longestOf(most, suspects) ?? costliest), rivals: others.length };
 }
 
 /** Blames a wait that has no disturbance behind it on another request, a setting, a PD operator, or chance. */
-export function ordinaryBlame(asked: Asked, wait: Cause, region: number | null): Blame | null {
-  const direct = wait.because().filter((each) => isWork(commandOf(each)));
-  return blameAmong(asked, [direct.length > 0 ? { ...wait, because: () => direct } : wait], region);
+export function ordinaryBlame(query: Query, wait: Cause, region: number | null): Blame | null {
+  const direct = wait.because().filter((each) => isWork(commandOfCause(each)));
+  return blameAmong(query, [direct.length > 0 ? { ...wait, because: () => direct } : wait], region);
 }
 
 /** Attributes each wait to all of its disturbances, counting from the time of each disturbance. */
-function charged(delays: readonly Delay[]): Dearest | null {
+function attributeDelays(delays: readonly Delay[]): CostliestDelay | null {
   const longest = longestOf(delays, []);
   const charges = delays.flatMap((delay) =>
     suspectsOf(delay).map((suspect) => {
@@ -115,17 +116,17 @@ function charged(delays: readonly Delay[]): Dearest | null {
       return { suspect, delay, from, to: delay.to };
     }),
   );
-  const [bill, ...lesser] = tally(charges, ({ suspect }) => suspect.cause.record.n);
-  if (longest === null || bill === undefined) return longest;
-  const [{ suspect }] = bill;
-  const waits = bill.map(({ delay }) => delay);
+  const [topCharges, ...lesser] = groupByTime(charges, ({ suspect }) => suspect.cause.record.n);
+  if (longest === null || topCharges === undefined) return longest;
+  const [{ suspect }] = topCharges;
+  const waits = topCharges.map(({ delay }) => delay);
   // A fault that cost little does not explain a long wait that has another cause. A command that is not a fault must cost
   // the most.
-  const weight = isFault(commandOf(suspect.cause)) ? 4 * timeOf(bill) : timeOf(waits);
+  const weight = isFault(commandOfCause(suspect.cause)) ? 4 * timeOf(topCharges) : timeOf(waits);
   // A discarded attempt does not compete with the waits that it contains.
   const shared = longest.delay.cost === 'conflict' ? timeOf(within(waits, longest.delay)) : 0;
   if (weight < longest.time - shared) return longest;
-  const others = lesser.filter((each) => 10 * timeOf(each) >= timeOf(bill));
+  const others = lesser.filter((each) => 10 * timeOf(each) >= timeOf(topCharges));
   const rest = others.map(([charge]) => charge.suspect);
-  return longestOf(waits, [suspect, ...besides(suspect, rest)]);
+  return longestOf(waits, [suspect, ...otherSuspects(suspect, rest)]);
 }

@@ -2,32 +2,32 @@
 
 import { t } from '../../../../language/translate.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
-import { hasManyRegions } from '../../../topics/cluster/questions.ts';
-import type { Asked } from '../../../topics/journal/search.ts';
+import { hasManyRegions } from '../../../topics/cluster/selectors.ts';
+import type { Query } from '../../../topics/journal/search.ts';
 import { duration, nameIn, shown } from '../../../state/format.ts';
 import { awaitedWords } from '../../../topics/trace/span-words.ts';
 import { lengthOf } from '../../../topics/trace/spans.ts';
-import type { Cost, Wait } from '../../../topics/trace/trace.ts';
+import type { SpanCost, WaitReason } from '../../../topics/trace/trace.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
 import type { LeaderGap } from '../replicas/leader-gaps.ts';
-import type { Stretch } from './stretches.ts';
-import { fateOf, type Sent } from '../../../topics/journal/calls.ts';
+import type { PathSegment } from './path-segments.ts';
+import { deliveryOf, type SendRecord } from '../../../topics/journal/calls.ts';
 
-export const regionWords = ({ world }: Asked, region: RegionId): string =>
+export const regionWords = ({ world }: Query, region: RegionId): string =>
   hasManyRegions(world) ? t('Region {region}', { region }) : t('the Region');
 
-export function gapEffect(asked: Asked, gap: LeaderGap): string {
+export function gapEffect(query: Query, gap: LeaderGap): string {
   const time = duration(lengthOf(gap));
   return t(
     '{region} {isOver, select, true {had} other {has had}} no {kind, select, vacant {leader} other {working leader}} for {time}',
-    { region: regionWords(asked, gap.region), isOver: gap.next !== null, kind: gap.kind, time },
+    { region: regionWords(query, gap.region), isOver: gap.next !== null, kind: gap.kind, time },
   );
 }
 
 /**
  * The phrase that completes "waited for …", by kind of wait. Kinds that are not listed use their label in the trace.
  */
-const AWAITED: Readonly<Partial<Record<Cost, (name: string) => string>>> = {
+const AWAITED: Readonly<Partial<Record<SpanCost, (name: string) => string>>> = {
   network: () => t('the network'),
   disk: () => t('a disk write'),
   queue: () => t('its earlier request to end'),
@@ -44,11 +44,11 @@ const AWAITED: Readonly<Partial<Record<Cost, (name: string) => string>>> = {
 };
 
 /** Describes a wait as a clause. The caller passes `time`, because it may be the total of several similar waits. */
-export function delayEffect({ world }: Asked, stretch: Stretch, time: string): string {
-  const { cost, nodes, facts, isOpen } = stretch;
-  const client = nameIn(world, stretch.client);
-  const node = (cost === 'paused' ? nodes[0] : undefined) ?? stretch.node;
-  if (cost === 'paused' && node === stretch.client)
+export function delayEffect({ world }: Query, segment: PathSegment, time: string): string {
+  const { cost, nodes, facts, isOpen } = segment;
+  const client = nameIn(world, segment.client);
+  const node = (cost === 'paused' ? nodes[0] : undefined) ?? segment.node;
+  if (cost === 'paused' && node === segment.client)
     return t('{client} did nothing for {time}', { client, time });
   if (cost === 'backoff')
     return t('{client} paused for {time}, as its protocol requires', { client, time });
@@ -87,29 +87,30 @@ export function delayEffect({ world }: Asked, stretch: Stretch, time: string): s
     client,
     isOver: !isOpen,
     time,
-    awaited: AWAITED[cost]?.(name) ?? awaitedWords(cost as Wait),
+    awaited: AWAITED[cost]?.(name) ?? awaitedWords(cost as WaitReason),
   });
 }
 
 /**
  * Returns a sentence about one delay in an operation's trace. For a slow message or write, it names the link or disk.
  */
-export function stretchWords(asked: Asked, stretch: Stretch): string {
-  const { cost, isOpen } = stretch;
-  const time = duration(lengthOf(stretch));
-  const [from = '', to = ''] = stretch.nodes.map((node) => nameIn(asked.world, node));
+export function segmentWords(query: Query, segment: PathSegment): string {
+  const { cost, isOpen } = segment;
+  const time = duration(lengthOf(segment));
+  const [from = '', to = ''] = segment.nodes.map((node) => nameIn(query.world, node));
   if (cost === 'disk') return t('{node}’s disk took {time} for a write.', { node: from, time });
-  const record = asked.records.numbered(stretch.n);
+  const record = query.records.numbered(segment.n);
   if (cost === 'answer' && record?.event.type === 'client/backed-off') {
-    const node = nameIn(asked.world, stretch.node);
+    const node = nameIn(query.world, segment.node);
     return t('{from} spent {time} on retrying, after {node} had not answered.', {
       from,
       time,
       node,
     });
   }
-  if (cost !== 'network') return asSentence(delayEffect(asked, stretch, time));
-  const hasArrived = record !== null && fateOf(asked, record as Sent, stretch.to) !== null;
+  if (cost !== 'network') return asSentence(delayEffect(query, segment, time));
+  const hasArrived =
+    record !== null && deliveryOf(query, record as SendRecord, segment.to) !== null;
   return t(
     'A message from {from} to {to} {state, select, open {has been on its way for} arrived {took} other {had not arrived after}} {time}.',
     { from, to, state: isOpen ? 'open' : hasArrived ? 'arrived' : 'late', time },

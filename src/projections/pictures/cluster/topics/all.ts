@@ -1,15 +1,17 @@
 // Looks up a topic, which adapts the cluster picture to a kind of lesson, by the picture's name.
 
-import { named, type DemoView } from '../../views/names.ts';
+import { resolveView, type DemoView } from '../../views/names.ts';
 import { ANSWERS } from './answers.ts';
 import { LOCKS } from './locks.ts';
 import { SIZES } from './sizes.ts';
 import { STORES } from './stores.ts';
-import type { Topic } from './topic.ts';
+import type { PictureTopic } from './topic.ts';
 import { ZONES } from './zones.ts';
 
 /** A placeholder for `traffic/traffic-topic.ts`, which the picture loads on demand. */
-const LOAD: Topic = { name: 'load', hasNoTiles: true };
+const LOAD: PictureTopic = { name: 'load', hasNoTiles: true };
 
-export const topicOf = (picture: DemoView | null): Topic | undefined =>
-  [ANSWERS, LOCKS, SIZES, ZONES, STORES, LOAD].find(({ name }) => name === named(picture).topic);
+export const topicOf = (picture: DemoView | null): PictureTopic | undefined =>
+  [ANSWERS, LOCKS, SIZES, ZONES, STORES, LOAD].find(
+    ({ name }) => name === resolveView(picture).topic,
+  );

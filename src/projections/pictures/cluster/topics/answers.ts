@@ -4,32 +4,32 @@
 import { t } from '../../../../language/translate.ts';
 import type { Operation } from '../../../state/clients.ts';
 import type { World } from '../../../state/world.ts';
-import { storesOf } from '../../../topics/cluster/questions.ts';
+import { storesOf } from '../../../topics/cluster/selectors.ts';
 import { canTalk } from '../../../topics/cluster/reach.ts';
-import { brief } from '../entry-label.ts';
-import type { ClientCard, Step } from '../parts.ts';
-import { stepOf } from '../txn-work.ts';
-import type { Topic } from './topic.ts';
+import { clipBytes } from '../entry-label.ts';
+import type { ClientCard, ClientStep } from '../parts.ts';
+import { clientStep } from '../txn-work.ts';
+import type { PictureTopic } from './topic.ts';
 
 /** Returns the answer to show in large type, or null if the card's usual wording is good enough. */
-function answerOf({ request, outcome, endedAt }: Operation, isLate: boolean): Step | null {
+function answerOf({ request, outcome, endedAt }: Operation, isLate: boolean): ClientStep | null {
   if (endedAt === null)
-    return isLate ? stepOf(t('no answer'), 'failed') : stepOf(t('waiting'), 'running');
+    return isLate ? clientStep(t('no answer'), 'failed') : clientStep(t('waiting'), 'running');
   if (outcome?.status !== 'ok') return null;
   const { result } = outcome;
   if (request.type === 'put') {
-    const value = brief(request.value);
+    const value = clipBytes(request.value);
     const done = (what: string): string => t('Done: {what}', { what });
-    return stepOf(done(`${brief(request.key)} = ${value}`), 'committed', done(value));
+    return clientStep(done(`${clipBytes(request.key)} = ${value}`), 'committed', done(value));
   }
   if (request.type === 'get' && result.type === 'get' && result.value !== null) {
-    const value = brief(result.value);
-    return { words: `${brief(request.key)} = ${value}`, shortWords: value, state: 'done' };
+    const value = clipBytes(result.value);
+    return { words: `${clipBytes(request.key)} = ${value}`, shortWords: value, state: 'done' };
   }
   const values = 'pairs' in result ? result.pairs.map(([, value]) => value) : [];
   if (values.length < 2 || !values.every((value) => /^\d{1,9}$/.test(value))) return null;
   const total = values.reduce((sum, value) => sum + Number(value), 0);
-  return stepOf(`${values.join(' + ')} = ${total}`, 'done', t('Total: {total}', { total }));
+  return clientStep(`${values.join(' + ')} = ${total}`, 'done', t('Total: {total}', { total }));
 }
 
 function withAnswer(world: World, card: ClientCard): ClientCard {
@@ -53,7 +53,7 @@ function withAnswer(world: World, card: ClientCard): ClientCard {
 /** Whether there is only one store. The picture then calls it a computer, and avoids cluster terminology. */
 const isAlone = (world: World): boolean => storesOf(world).length === 1;
 
-export const ANSWERS: Topic = {
+export const ANSWERS: PictureTopic = {
   name: 'answers',
   overview: (world, usual) => ({
     ...usual,

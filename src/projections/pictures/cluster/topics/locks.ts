@@ -6,30 +6,30 @@ import { t } from '../../../../language/translate.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import type { PlainTs } from '../../../../tikv/mvcc/timestamp.ts';
 import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
-import { isAlive } from '../../../topics/cluster/questions.ts';
+import { isAlive } from '../../../topics/cluster/selectors.ts';
 import { listed, series, shown } from '../../../state/format.ts';
-import type { KeyVersions, LockRow, Transaction } from '../../../state/mvcc.ts';
+import type { KeyVersions, LockRow, TrackedTxn } from '../../../state/mvcc.ts';
 import { rowAt } from '../../../state/stored.ts';
 import type { World } from '../../../state/world.ts';
 import { txnOf } from '../../../topics/transactions/transaction.ts';
 import { tsWord } from '../../../topics/transactions/txn-words.ts';
-import { withTiles, type Card, type Tile } from '../cards.ts';
-import { brief } from '../entry-label.ts';
-import type { ClientCard, SmallPrint, Step } from '../parts.ts';
+import { withTiles, type CardModel, type TileModel } from '../cards.ts';
+import { clipBytes } from '../entry-label.ts';
+import type { ClientCard, TileCaption, ClientStep } from '../parts.ts';
 import { versionsOf } from '../store-keys.ts';
-import { stepOf } from '../txn-work.ts';
-import type { Topic } from './topic.ts';
+import { clientStep } from '../txn-work.ts';
+import type { PictureTopic } from './topic.ts';
 
 const MOST_KEYS = 6;
 
-const newestWriter = ({ transactions }: World): Transaction | undefined =>
+const newestWriter = ({ transactions }: World): TrackedTxn | undefined =>
   transactions.list.findLast(({ asked }) => asked.length > 0);
 
-const keysOf = ({ buffer, keys }: Transaction): Bytes[] =>
+const keysOf = ({ buffer, keys }: TrackedTxn): Bytes[] =>
   [...new Set([...buffer.map(([key]) => key), ...keys.map(({ key }) => key)])].toSorted();
 
 /** The `min_commit_ts` of each lock of an async commit, in key order. */
-const minimumsOf = ({ keys }: Transaction): PlainTs[] =>
+const minimumsOf = ({ keys }: TrackedTxn): PlainTs[] =>
   keys.toSorted((a, b) => (a.key < b.key ? -1 : 1)).flatMap(({ minCommitTs }) => minCommitTs ?? []);
 
 function pointerWords({ primary, secondaries, useAsyncCommit }: LockRow, key: Bytes): string[] {
@@ -43,12 +43,12 @@ function pointerWords({ primary, secondaries, useAsyncCommit }: LockRow, key: By
   ];
 }
 
-function printOf(
+function captionOf(
   world: World,
   now: Micros,
-  txn: Transaction,
+  txn: TrackedTxn,
   row?: KeyVersions | null,
-): SmallPrint {
+): TileCaption {
   if (row?.lock?.startTs === txn.startTs) {
     const own = txn.keys.find(({ key }) => key === row.key);
     const least = own?.minCommitTs === undefined ? null : tsWord(world, own.minCommitTs);
@@ -98,10 +98,10 @@ function printOf(
 }
 
 function checkOf(
-  { checkedKeys, met, path, checked, keys }: Transaction,
+  { checkedKeys, met: encounter, path, checked, keys }: TrackedTxn,
   key: Bytes,
 ): string | null {
-  const checker = checkedKeys?.includes(key) === true ? met.at(-1)?.client : undefined;
+  const checker = checkedKeys?.includes(key) === true ? encounter.at(-1)?.client : undefined;
   // The primary is also checked while its lock is alive, which decides nothing yet.
   if (checker === undefined || (path === 'async' && checked === null)) return null;
   if (checked === 'committed') return t('{checker} found a decision', { checker });
@@ -123,22 +123,23 @@ function inRecovery(world: World, usual: ClientCard): ClientCard {
   if (card.node === txn.client && card.status === 'down') {
     const words = t('prewrote {count} of {all} keys', { count: locked.length, all });
     const isUnsent = txn.path !== '1pc' && txn.calls.every(({ does }) => does !== 'commit');
-    const rest = isUnsent ? [stepOf(t('sent no commit'), 'failed')] : [];
-    return { ...card, steps: [stepOf(words, 'done'), ...rest] };
+    const rest = isUnsent ? [clientStep(t('sent no commit'), 'failed')] : [];
+    return { ...card, steps: [clientStep(words, 'done'), ...rest] };
   }
   // Hide what a client did before this transaction.
   const { open = [], ended = [] } = world.clients[card.node] ?? {};
   if (card.status === 'up' && open.length === 0 && (ended.at(-1)?.endedAt ?? 0) < txn.begunAt)
     return { ...card, doing: t('is idle'), steps: [], startTs: null };
-  const met = txn.met.at(-1);
-  const isChecker = met?.client === card.node && card.status === 'up';
+  const encounter = txn.met.at(-1);
+  const isChecker = encounter?.client === card.node && card.status === 'up';
   if (!isChecker || txn.checked === null || txn.checked === 'committed') return card;
   const count = locked.filter(({ key }) => txn.checkedKeys?.includes(key)).length;
-  const steps = [stepOf(t('found {count} of {all} locks', { count, all }), 'done')];
+  const steps = [clientStep(t('found {count} of {all} locks', { count, all }), 'done')];
   if (txn.checked === 'missing')
-    steps.push(stepOf(t('so it must roll back'), 'failed', t('roll back')));
-  else if (count === all) steps.push(stepOf(t('so it is committed'), 'committed', t('committed')));
-  const doing = t('met {key}’s lock, and asked every key', { key: brief(met.key) });
+    steps.push(clientStep(t('so it must roll back'), 'failed', t('roll back')));
+  else if (count === all)
+    steps.push(clientStep(t('so it is committed'), 'committed', t('committed')));
+  const doing = t('met {key}’s lock, and asked every key', { key: clipBytes(encounter.key) });
   return { ...card, doing, steps };
 }
 
@@ -148,13 +149,13 @@ function withMoments(world: World, card: ClientCard): ClientCard {
   if (txn === null) return card;
   // Untranslated: this is TiKV’s identifier.
   const words = `start_ts ${tsWord(world, txn.startTs)}`;
-  const steps: Step[] = [{ words, shortWords: words, state: 'done' }, ...card.steps];
+  const steps: ClientStep[] = [{ words, shortWords: words, state: 'done' }, ...card.steps];
   if (txn.path === 'async' && txn.phase === 'committed' && card.status === 'up')
-    steps.splice(-1, 0, stepOf(t('Answer: committed'), 'committed'));
+    steps.splice(-1, 0, clientStep(t('Answer: committed'), 'committed'));
   return { ...card, steps };
 }
 
-export const LOCKS: Topic = {
+export const LOCKS: PictureTopic = {
   name: 'locks',
   heading(world) {
     const txn = newestWriter(world);
@@ -193,12 +194,12 @@ export const LOCKS: Topic = {
     const txn = newestWriter(world);
     if (txn === undefined) return { rows, cards };
     const keys = keysOf(txn);
-    const printed = ({ store, region }: Card, tile: Tile): Tile => {
+    const printed = ({ store, region }: CardModel, tile: TileModel): TileModel => {
       const { space, key, state } = tile;
       if (space !== 'txn' || state === 'not-kept' || !keys.includes(key)) return tile;
       const leader = rows.find((row) => row.region === region)?.lastLeader ?? store;
-      if (leader !== store) return tile.fate === null ? { ...tile, news: [] } : tile;
-      const print = printOf(world, now, txn, rowAt(versionsOf(world, store), key));
+      if (leader !== store) return tile.outcome === null ? { ...tile, news: [] } : tile;
+      const print = captionOf(world, now, txn, rowAt(versionsOf(world, store), key));
       return { ...tile, print, check: checkOf(txn, key) };
     };
     // The reader's findings replace the log.

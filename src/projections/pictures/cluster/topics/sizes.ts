@@ -7,10 +7,10 @@ import type { Region } from '../../../../tikv/raftstore/region.ts';
 import { orderedMap } from '../../../topics/pd/ordered-map.ts';
 import { asksForVotes } from '../../../topics/raft/replica-status.ts';
 import type { World } from '../../../state/world.ts';
-import { type Card, type Tile, withTiles } from '../cards.ts';
-import type { ClientCard, Step } from '../parts.ts';
+import { type CardModel, type TileModel, withTiles } from '../cards.ts';
+import type { ClientCard, ClientStep } from '../parts.ts';
 import { rowNames } from '../rows.ts';
-import type { Topic } from './topic.ts';
+import type { PictureTopic } from './topic.ts';
 
 const MOST_CACHED = 5;
 
@@ -28,7 +28,7 @@ const isStale = ({ regions }: World, { id, epoch }: Region): boolean =>
 function withMap(world: World, card: ClientCard): ClientCard {
   const cached = cachedBy(world, card.node);
   if (card.status !== 'up') return card;
-  const steps = cached.slice(-MOST_CACHED).map((region): Step => {
+  const steps = cached.slice(-MOST_CACHED).map((region): ClientStep => {
     const { id } = region;
     return {
       words: t('Region {id}: {keys}', { id, keys: rowNames(region)[0] ?? '' }),
@@ -45,7 +45,7 @@ function withMap(world: World, card: ClientCard): ClientCard {
 }
 
 /** Heads each card with its Region, because stores disagree on that during a split. The election is secondary here. */
-function named(card: Card): Card {
+function named(card: CardModel): CardModel {
   const { region, status, role, notes } = card;
   return {
     ...card,
@@ -56,7 +56,7 @@ function named(card: Card): Card {
 }
 
 /** The variant for students who have not learned about a client's Region cache yet. */
-export const SIZES_WITHOUT_MAPS: Topic = {
+export const SIZES_WITHOUT_MAPS: PictureTopic = {
   name: 'sizes',
   heading: () => ({ title: t('Regions and their sizes'), about: t('each tile is one key') }),
   rows(world, _now, { rows, cards }) {
@@ -68,12 +68,12 @@ export const SIZES_WITHOUT_MAPS: Topic = {
     // The size counts applied keys, so a key gets its tile only once some replica has applied it.
     const all = cards.flatMap(({ parts }) => parts.flatMap(({ tiles }) => tiles));
     const applied = new Set(all.flatMap(({ bound, value }) => (value === null ? [] : bound)));
-    const counted = (tile: Tile): Tile | [] => (applied.has(tile.bound) ? tile : []);
+    const counted = (tile: TileModel): TileModel | [] => (applied.has(tile.bound) ? tile : []);
     return { rows: sized, cards: cards.map((card) => named(withTiles(card, counted))) };
   },
 };
 
-export const SIZES: Topic = {
+export const SIZES: PictureTopic = {
   ...SIZES_WITHOUT_MAPS,
   overview: (world, usual) => ({
     ...usual,

@@ -3,17 +3,17 @@
 import { t } from '../../../../language/translate.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import type { Bounds } from '../../../../tikv/raftstore/region.ts';
-import { hasManyRegions } from '../../../topics/cluster/questions.ts';
+import { hasManyRegions } from '../../../topics/cluster/selectors.ts';
 import { nodeName, series } from '../../../state/format.ts';
 import { newestValue } from '../../../state/mvcc.ts';
 import type { Replica } from '../../../state/raft.ts';
 import { rawRowsIn, rowsIn } from '../../../state/stored.ts';
 import type { World } from '../../../state/world.ts';
-import type { Card, OpenRows } from '../cards.ts';
+import type { CardModel, OpenRows } from '../cards.ts';
 import type { Remark } from '../parts.ts';
 import { isListComplete } from '../replica-keys.ts';
 import { versionsOf } from '../store-keys.ts';
-import type { Topic } from './topic.ts';
+import type { PictureTopic } from './topic.ts';
 
 /** With more stripes than this, they are too thin for labels. */
 const MOST_COUNTED = 24;
@@ -34,7 +34,11 @@ function voteOf({ term, votedFor }: Replica): Remark {
   return { kind: 'vote', words: series([t('term {term}', { term }), ...vote]), tone: 'plain' };
 }
 
-function withAmounts(world: World, usual: OpenRows, of: (replica: Replica, card: Card) => Remark) {
+function withAmounts(
+  world: World,
+  usual: OpenRows,
+  of: (replica: Replica, card: CardModel) => Remark,
+) {
   const cards = usual.cards.map((card) => {
     const replica = world.replicas[card.store]?.[card.region];
     return replica?.initialized ? { ...card, amount: of(replica, card) } : card;
@@ -42,7 +46,7 @@ function withAmounts(world: World, usual: OpenRows, of: (replica: Replica, card:
   return { ...usual, cards };
 }
 
-export const STORES: Topic = {
+export const STORES: PictureTopic = {
   name: 'stores',
   hasNoTiles: true,
   overview(world, usual) {

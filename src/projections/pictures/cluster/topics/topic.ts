@@ -8,7 +8,7 @@ import type { TopicName } from '../../views/view-row.ts';
 import type { OpenRows } from '../cards.ts';
 import type { Overview } from '../overview.ts';
 
-export interface Topic {
+export interface PictureTopic {
   readonly name: TopicName;
   readonly hasNoTiles?: true;
   /** Returns a title and a short description for the picture. If this is omitted, the picture keeps its usual title. */
@@ -24,11 +24,15 @@ export interface Topic {
   rows?(world: World, now: Micros, usual: OpenRows): OpenRows;
 }
 
-export const overviewOn = (topic: Topic | undefined, world: World, usual: Overview): Overview =>
+export const overviewOn = (
+  topic: PictureTopic | undefined,
+  world: World,
+  usual: Overview,
+): Overview =>
   topic === undefined ? usual : { ...(topic.overview?.(world, usual) ?? usual), topic: topic.name };
 
 export const rowsOn = (
-  topic: Topic | undefined,
+  topic: PictureTopic | undefined,
   world: World,
   now: Micros,
   usual: OpenRows,

@@ -3,7 +3,7 @@
 // @ci
 import { expect, test } from 'vitest';
 import { must } from '../../../../base/assert.ts';
-import type { Lab } from '../../../../lab/lab.ts';
+import type { ClusterLab } from '../../../../lab/lab.ts';
 import { firstSplit } from '../../../../lessons/scenes/first-split.ts';
 import { followerRead } from '../../../../lessons/scenes/follower-read.ts';
 import { newLeaderRead } from '../../../../lessons/scenes/new-leader-read.ts';
@@ -22,13 +22,13 @@ import { overviewOf } from '../overview.ts';
 import { topicOf } from './all.ts';
 import { overviewOn, rowsOn } from './topic.ts';
 import type { Scene } from '../../../../scenes/scene-format.ts';
-import { askOf, partsOf } from '../../../../scenes/scene-picture.ts';
+import { figureRequestOf, shownParts } from '../../../../scenes/scene-picture.ts';
 import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 import { pictures } from '../../../../testing/harness/drivers/figure-runs.ts';
 
 const textOf = ({ parts }: FigureVerdict): string => parts.map(({ text }) => text).join('');
 
-function cluster({ world }: Lab, { picture }: Scene) {
+function cluster({ world }: ClusterLab, { picture }: Scene) {
   const topic = must(topicOf(picture), 'a topic');
   const overview = overviewOn(topic, world, overviewOf(world, world.at, null));
   const open = overview.rows.map(({ startKey }) => startKey);
@@ -46,8 +46,8 @@ function cluster({ world }: Lab, { picture }: Scene) {
   };
 }
 
-function logs(lab: Lab, scene: Scene) {
-  const facts = LOGS.facts(lab.figureRun(), askOf(partsOf(scene, undefined), [], 1));
+function logs(lab: ClusterLab, scene: Scene) {
+  const facts = LOGS.facts(lab.figureRun(), figureRequestOf(shownParts(scene, undefined), [], 1));
   const read = must(facts.read, 'a read');
   const steps = readSteps(read);
   const waits = steps.filter(({ state }) => state === 'waiting').map(({ text }) => text);
@@ -144,7 +144,8 @@ test('a client that has its answer is not drawn as waiting', async () => {
 });
 
 test('a reader’s own total is drawn only when it is wrong', async () => {
-  const total = ({ world }: Lab) => wrongTotal(world, bankOf(world, world.at, ['ann', 'bob']));
+  const total = ({ world }: ClusterLab) =>
+    wrongTotal(world, bankOf(world, world.at, ['ann', 'bob']));
   const story = await pictures(changedPast.scene, total);
   expect(story('commit')).toBeNull();
   expect(story('half')).toEqual({ client: 'c2', sum: '100 + 130 = 230' });

@@ -3,17 +3,17 @@
 
 import { rich, t } from '../../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
-import { canDecide, isAlive, leaderOf } from '../../../topics/cluster/questions.ts';
+import { canDecide, isAlive, leaderOf } from '../../../topics/cluster/selectors.ts';
 import { mapRegions } from '../../../topics/cluster/region-map.ts';
 import { verdict, type FigureVerdict } from '../../figures/kit/figure.ts';
 import { duration, nodeNames } from '../../../state/format.ts';
 import { linkKey, type World } from '../../../state/world.ts';
 import { availabilityOf } from '../../../topics/status/availability.ts';
-import type { Card } from '../cards.ts';
-import { joins, type LinkFault } from '../columns.ts';
+import type { CardModel } from '../cards.ts';
+import { connects, type LinkFault } from '../columns.ts';
 import { FRESH_FOR } from '../store-keys.ts';
 import type { Overview } from '../stores-overview.ts';
-import type { Topic } from './topic.ts';
+import type { PictureTopic } from './topic.ts';
 import { isMereDistance, zonesOf } from '../zone-columns.ts';
 
 const latencyOf = ({ links }: World, from: NodeId, to: NodeId): Micros =>
@@ -89,7 +89,8 @@ function seenFromLeader(world: World, usual: Overview): Overview {
   const others = faults.filter((it) => !isMereDistance(world, it));
   const arcs = groups.flatMap(({ stores }): LinkFault | [] => {
     const to = stores.find((store) => !minor.includes(store)) ?? stores[0] ?? from;
-    if (to === from || stores.includes(from) || others.some((it) => joins(it, from, to))) return [];
+    if (to === from || stores.includes(from) || others.some((it) => connects(it, from, to)))
+      return [];
     const words = duration(latencyOf(world, from, to));
     return { from, to, words, tone: isAlive(world, to) ? 'replication' : 'plain' };
   });
@@ -97,13 +98,13 @@ function seenFromLeader(world: World, usual: Overview): Overview {
 }
 
 /** Whether a follower's store has just restarted, and the follower has applied as much as the leader. */
-function hasCaughtUp(world: World, now: Micros, { store, region, status }: Card): boolean {
+function hasCaughtUp(world: World, now: Micros, { store, region, status }: CardModel): boolean {
   const bootedAt = world.nodes[store]?.bootedAt ?? 0;
   const isBack = status === 'follower' && bootedAt > FRESH_FOR && now < bootedAt + FRESH_FOR;
   return isBack && world.replicas[store]?.[region]?.applied === leaderOf(world, region)?.applied;
 }
 
-export const ZONES: Topic = {
+export const ZONES: PictureTopic = {
   name: 'zones',
   heading: () => ({
     title: t('Stores and their zones'),

@@ -6,7 +6,7 @@ import { TRAFFIC_CLUSTER } from '../../../topics/traffic/traffic-cluster.ts';
 import { openRowsOf } from '../cards.ts';
 import { overviewOf } from '../overview.ts';
 import { overviewOn, rowsOn } from '../topics/topic.ts';
-import { showsTraffic } from './shown.ts';
+import { showsTraffic } from './shows-traffic.ts';
 import { trafficPicture } from '../traffic-picture.ts';
 import { TRAFFIC } from './traffic-topic.ts';
 import { trafficText } from './traffic-words.ts';

@@ -4,15 +4,15 @@
 import { t } from '../../../../language/translate.ts';
 import type { World } from '../../../state/world.ts';
 import { measureTraffic } from '../../../topics/traffic/measure.ts';
-import type { Card } from '../cards.ts';
+import type { CardModel } from '../cards.ts';
 import type { Remark } from '../parts.ts';
 import type { Overview } from '../stores-overview.ts';
-import type { Topic } from '../topics/topic.ts';
+import type { PictureTopic } from '../topics/topic.ts';
 import { trafficPicture, type TrafficPicture } from '../traffic-picture.ts';
 import { copiesWordings, perSecond, servesWordings, workRemarks } from './traffic-words.ts';
 
 /** Whether to show a Region's status label while traffic runs. “Hot” is shown only if it has most of the load. */
-const isNews = ({ kind, share = 0 }: Remark, rows: number): boolean =>
+const isWorthShowing = ({ kind, share = 0 }: Remark, rows: number): boolean =>
   kind === 'hot' ? rows > 1 && share > 0.6 : kind !== 'new' && kind !== 'filling';
 
 /**
@@ -43,7 +43,7 @@ function amountsOf({ stores }: TrafficPicture, { rows }: Overview): Record<strin
  * Returns alternative labels for a replica's rate in the last second. Its card shows the first one that fits. Work that
  * the replica did in a previous role is left out, so that a follower never appears to serve writes.
  */
-function ratesOn(world: World, card: Card): string[] {
+function ratesOn(world: World, card: CardModel): string[] {
   const { store, region, status } = card;
   if (status === 'down') return [];
   if (!world.replicas[store]?.[region]?.initialized) return [card.instead, ''];
@@ -54,12 +54,12 @@ function ratesOn(world: World, card: Card): string[] {
   return copied > 0 ? copiesWordings(copied) : [];
 }
 
-export const TRAFFIC: Topic = {
+export const TRAFFIC: PictureTopic = {
   name: 'load',
   overview(world, usual) {
     const traffic = trafficPicture(world);
     const remarks = Object.entries(usual.remarks)
-      .filter(([, it]) => isNews(it, usual.rows.length))
+      .filter(([, it]) => isWorthShowing(it, usual.rows.length))
       .map(([region, it]) => [
         region,
         it.kind === 'hot' ? { ...it, words: t('hot Region {region}', { region }) } : it,

@@ -7,7 +7,7 @@ import type { StoreCounts } from '../../../state/traffic.ts';
 import { loadWords } from '../../../topics/clients/request-words.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
 import type { Remark } from '../parts.ts';
-import type { KeyWaits, Sender, StoreTraffic, TrafficPicture } from '../traffic-picture.ts';
+import type { KeyWaits, TrafficSender, StoreTraffic, TrafficPicture } from '../traffic-picture.ts';
 
 export const perSecond = (rate: number): string => t('{rate}/s', { rate });
 
@@ -90,7 +90,7 @@ function afterIdleSecond(current: StoreCounts | undefined): string[] {
   return serving > 0 ? [t('starts serving'), t('serving')] : [t('starts copying'), t('copying')];
 }
 
-export function senderWords({ client, status, load, isRunning }: Sender): string {
+export function senderWords({ client, status, load, isRunning }: TrafficSender): string {
   if (status === 'paused') return t('{client} is paused, and sends nothing', { client });
   if (status !== 'up') return t('{client} is down, and sends nothing', { client });
   return load !== null && isRunning

@@ -2,28 +2,28 @@
 
 import type { ClientRequest } from '../../../../tikv/client/request.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
-import { leadersOf, replicasOf } from '../../../topics/cluster/questions.ts';
-import { standingOf, type Standing } from '../../../topics/raft/replica-status.ts';
+import { leadersOf, replicasOf } from '../../../topics/cluster/selectors.ts';
+import { detailedStatusOf, type DetailedStatus } from '../../../topics/raft/replica-status.ts';
 import { linkKey, type World } from '../../../state/world.ts';
 import { regionStatus } from '../../../topics/status/region-status.ts';
-import type { FigureAsk } from '../kit/figure.ts';
+import type { FigureOptions } from '../kit/figure.ts';
 import type { FigureRun } from '../kit/run.ts';
 import { dataOf, type StoreData } from '../kit/store-data.ts';
 import { cutOffs, type CutOff } from './cut-offs.ts';
-import { timerSpans, type Span, type Wait } from './timer-spans.ts';
-import { isOpen, voteRounds, winnersOf, type Round } from './vote-rounds.ts';
+import { timerSpans, type TimerSpan, type TimerWait } from './timer-spans.ts';
+import { isOpen, voteRounds, winnersOf, type VoteRound } from './vote-rounds.ts';
 
-export interface Elector {
+export interface ElectionStore {
   readonly store: NodeId;
-  readonly standing: Standing;
+  readonly standing: DetailedStatus;
   readonly knowsLeader: boolean;
   readonly term: number;
-  readonly spans: readonly Span[];
+  readonly spans: readonly TimerSpan[];
   /** The time at which a follower's timer would expire if its leader fell silent now. */
   readonly deadline: Micros | null;
 }
 
-export interface Request {
+export interface RequestBar {
   readonly op: number;
   readonly request: ClientRequest;
   readonly from: Micros;
@@ -36,21 +36,21 @@ export interface ElectionFacts {
   /** The time range that is drawn. It ends soon after the last change, even if the run has continued. */
   readonly from: Micros;
   readonly to: Micros;
-  readonly stores: readonly Elector[];
+  readonly stores: readonly ElectionStore[];
   readonly cuts: readonly CutOff[];
   /** The rounds since the previous leader was elected. */
-  readonly rounds: readonly Round[];
+  readonly rounds: readonly VoteRound[];
   /** The one or two rounds whose ballots are drawn. */
-  readonly opened: readonly Round[];
+  readonly opened: readonly VoteRound[];
   /** The timers whose expiry started the newest round. */
-  readonly firsts: readonly Wait[];
+  readonly firsts: readonly TimerWait[];
   /** The running stores that believe they lead, newest term first. */
   readonly leaders: readonly { readonly store: NodeId; readonly term: number }[];
   /** The leader before these rounds, if it has stopped leading. */
   readonly former: { readonly store: NodeId; readonly until: Micros } | null;
   readonly hasMajority: boolean;
   readonly hasPreVote: boolean;
-  readonly client: { readonly node: NodeId; readonly requests: readonly Request[] } | null;
+  readonly client: { readonly node: NodeId; readonly requests: readonly RequestBar[] } | null;
   /** Each store's value of the last written key, if the part `only-stores` is shown. */
   readonly data: StoreData | null;
   readonly show: readonly string[];
@@ -62,29 +62,33 @@ const ROUNDS_MAX = 8;
 const LEAD_IN: Micros = 300_000;
 const TAIL: Micros = 3_000_000;
 
-const isElection = (round: Round): boolean => !round.isPre && winnersOf(round).length > 0;
+const isElection = (round: VoteRound): boolean => !round.isPre && winnersOf(round).length > 0;
 
 /** A lesson that has not taught pre-votes shows one only if it failed. Otherwise it looks like the start of the vote. */
-const isWorthOpening = (round: Round, isPlain: boolean): boolean =>
+const isWorthOpening = (round: VoteRound, isPlain: boolean): boolean =>
   !round.isPre ||
   !isPlain ||
   (winnersOf(round).length === 0 &&
     (!isOpen(round) ||
       round.candidacies.some(({ votes }) => votes.some(({ state }) => state === 'refused'))));
 
-function openedOf(rounds: readonly Round[], isPlain: boolean): Round[] {
+function openedOf(rounds: readonly VoteRound[], isPlain: boolean): VoteRound[] {
   const worth = rounds.filter((round) => isWorthOpening(round, isPlain));
   // A successful pre-vote is less informative than an earlier round that failed.
-  const telling = worth.filter(
+  const informative = worth.filter(
     (round) => !round.isPre || winnersOf(round).length === 0 || round === worth.at(-1),
   );
-  return (telling.length >= 2 ? telling : worth).slice(-2);
+  return (informative.length >= 2 ? informative : worth).slice(-2);
 }
 
-const waitsOf = (spans: readonly Span[]): Wait[] => spans.filter((span) => span.kind === 'wait');
+const waitsOf = (spans: readonly TimerSpan[]): TimerWait[] =>
+  spans.filter((span) => span.kind === 'wait');
 
 /** A candidate's timer expired just before it campaigned, or before the pre-vote that preceded its campaign. */
-function timersOf(round: Round | undefined, spans: ReadonlyMap<NodeId, Span[]>): Wait[] {
+function timersOf(
+  round: VoteRound | undefined,
+  spans: ReadonlyMap<NodeId, TimerSpan[]>,
+): TimerWait[] {
   return (round?.candidacies ?? []).flatMap(({ store, at }) => {
     const [before, own] = waitsOf(spans.get(store) ?? [])
       .filter(({ from }) => from <= at)
@@ -99,7 +103,7 @@ function clientOf(world: World, { from, to }: { from: Micros; to: Micros }) {
   const requests = [...client.ended, ...client.open]
     .filter(({ startedAt, endedAt }) => startedAt <= to && (endedAt ?? to) >= from)
     .toSorted((a, b) => a.op - b.op)
-    .map(({ op, request, startedAt, endedAt, outcome }): Request => {
+    .map(({ op, request, startedAt, endedAt, outcome }): RequestBar => {
       const state = endedAt === null ? 'waiting' : outcome?.status === 'ok' ? 'ok' : 'failed';
       return { op, request, from: startedAt, to: endedAt ?? to, state };
     });
@@ -107,25 +111,29 @@ function clientOf(world: World, { from, to }: { from: Micros; to: Micros }) {
 }
 
 /** Selects the rounds that the figure shows, the election before them, and the times at which its winner ran into problems. */
-function episodeOf(all: readonly Round[], spans: Map<NodeId, Span[]>, cuts: readonly CutOff[]) {
-  const aftermath = (won: Round | undefined) => {
+function relevantRounds(
+  all: readonly VoteRound[],
+  spans: Map<NodeId, TimerSpan[]>,
+  cuts: readonly CutOff[],
+) {
+  const aftermath = (won: VoteRound | undefined) => {
     const [store = ''] = won === undefined ? [] : winnersOf(won);
     const own = spans.get(store) ?? [];
     const led = own.findLastIndex((span) => span.kind === 'leads' && span.term === won?.term);
     const stopped = own.slice(led + 1).find(({ kind }) => kind !== 'asleep' && kind !== 'leads');
     const former = led < 0 || stopped === undefined ? null : { store, until: stopped.from };
     const cut = cuts.find(({ from }) => won !== undefined && from >= won.to);
-    const troubles = [former?.until, cut?.from].filter((at) => at !== undefined);
+    const problems = [former?.until, cut?.from].filter((at) => at !== undefined);
     const rounds = all.slice(won === undefined ? 0 : all.indexOf(won) + 1);
-    return { rounds, former, troubles, since: won?.to ?? 0 };
+    return { rounds, former, troubles: problems, since: won?.to ?? 0 };
   };
   const elections = all.filter(isElection);
   const since = aftermath(elections.at(-1));
-  const isCalm = since.rounds.length === 0 && since.troubles.length === 0;
-  return isCalm ? aftermath(elections.at(-2)) : since;
+  const isQuiet = since.rounds.length === 0 && since.troubles.length === 0;
+  return isQuiet ? aftermath(elections.at(-2)) : since;
 }
 
-export function electionFacts(run: FigureRun, ask: FigureAsk): ElectionFacts {
+export function electionFacts(run: FigureRun, ask: FigureOptions): ElectionFacts {
   const { world, records, now } = run;
   const { region, show, highlight } = ask;
   const replicas = replicasOf(world, region);
@@ -137,18 +145,18 @@ export function electionFacts(run: FigureRun, ask: FigureAsk): ElectionFacts {
     records,
     replicas.map(({ store }) => store),
   );
-  const episode = episodeOf(voteRounds(run, region), spans, cuts);
+  const episode = relevantRounds(voteRounds(run, region), spans, cuts);
   const rounds = episode.rounds.slice(-ROUNDS_MAX);
-  const troubles = rounds.length === episode.rounds.length ? episode.troubles : [];
+  const problems = rounds.length === episode.rounds.length ? episode.troubles : [];
   const running = waitsOf([...spans.values()].flatMap((each) => each.slice(-1)));
   const waits = rounds.length === 0 ? running : timersOf(rounds[0], spans);
   const starts = [
     ...waits.map((wait) => wait.from),
-    ...troubles.map((at) => at - LEAD_IN),
+    ...problems.map((at) => at - LEAD_IN),
     ...rounds.map((round) => round.from - LEAD_IN),
   ];
   const from = Math.max(episode.since, starts.length === 0 ? now - TAIL : Math.min(...starts));
-  const changes = [...rounds.map((round) => round.to), ...troubles, from];
+  const changes = [...rounds.map((round) => round.to), ...problems, from];
   const heals = cuts.map((cut) => cut.to ?? from);
   const to = Math.min(now, Math.max(...changes, ...heals) + TAIL);
   const newest = world.recovery.applied.findLast(
@@ -160,7 +168,7 @@ export function electionFacts(run: FigureRun, ask: FigureAsk): ElectionFacts {
     to,
     stores: replicas.map((replica) => ({
       store: replica.store,
-      standing: standingOf(world, replica),
+      standing: detailedStatusOf(world, replica),
       knowsLeader: (spans.get(replica.store) ?? []).some(({ kind }) => kind === 'follows'),
       term: replica.term,
       spans: (spans.get(replica.store) ?? []).filter((span) => span.to >= from && span.from <= to),

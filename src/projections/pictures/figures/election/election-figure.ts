@@ -1,11 +1,11 @@
 // Defines the Election figure, which shows each store's timer as a bar and the newest voting rounds as stacks of ballots.
 
 import { t } from '../../../../language/translate.ts';
-import type { Figure, Hue } from '../kit/figure.ts';
+import type { FigureDef, Hue } from '../kit/figure.ts';
 import { electionFacts, type ElectionFacts } from './election-facts.ts';
 import { electionText, electionVerdict } from './election-words.ts';
 
-export const ELECTION: Figure<ElectionFacts> = {
+export const ELECTION: FigureDef<ElectionFacts> = {
   title: () => t('Election'),
   parts: {
     plain: () => t('Leaves out pre-votes that succeed, and does not name those that fail'),

@@ -2,9 +2,9 @@
 
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import type { ElectionFacts } from './election-facts.ts';
-import { countOf, isOpen, winnersOf, type Candidacy, type Round } from './vote-rounds.ts';
+import { countVotes, isOpen, winnersOf, type Candidacy, type VoteRound } from './vote-rounds.ts';
 
-export type Outcome =
+export type ElectionOutcome =
   | { readonly kind: 'empty' | 'no-majority' | 'waiting' | 'tied' }
   | { readonly kind: 'rivals' | 'asking'; readonly stores: readonly NodeId[] }
   | { readonly kind: 'refused' | 'deposed' | 'undisturbed'; readonly store: NodeId }
@@ -27,14 +27,14 @@ export type Outcome =
 
 const tallyOf = (candidacy: Candidacy) => ({
   store: candidacy.store,
-  votes: countOf(candidacy),
+  votes: countVotes(candidacy),
   voters: candidacy.votes.length,
 });
 
-const isTie = (round: Round): boolean =>
+const isTie = (round: VoteRound): boolean =>
   !round.isPre && round.candidacies.length > 1 && winnersOf(round).length === 0;
 
-function withoutLeader({ stores, rounds, former, hasMajority }: ElectionFacts): Outcome {
+function withoutLeader({ stores, rounds, former, hasMajority }: ElectionFacts): ElectionOutcome {
   if (!hasMajority) return { kind: 'no-majority' };
   const round = rounds.at(-1);
   const isStillUp = stores.some(
@@ -71,7 +71,7 @@ export function decidersOf({ rounds, leaders: [leader] }: ElectionFacts): NodeId
     .filter((voter) => late.some((vote) => vote.voter === voter));
 }
 
-export function outcomeOf(facts: ElectionFacts): Outcome {
+export function electionOutcomeOf(facts: ElectionFacts): ElectionOutcome {
   const { stores, rounds, leaders, former } = facts;
   const [leader] = leaders;
   if (stores.length === 0) return { kind: 'empty' };

@@ -1,19 +1,25 @@
 // Produces the text of the Election figure: its summary line, its labels for rounds and votes, and its text-only version.
 
-import { rich, t, type Part } from '../../../../language/translate.ts';
+import { rich, t, type TextPart } from '../../../../language/translate.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';
-import { standingWord } from '../../../topics/raft/replica-words.ts';
+import { roleLabel } from '../../../topics/raft/replica-words.ts';
 import { duration, nodeName, nodeNames, series, shown } from '../../../state/format.ts';
 import { verdict, type FigureVerdict } from '../kit/figure.ts';
 import { dataVerdict } from '../kit/store-data.ts';
-import type { ElectionFacts, Elector } from './election-facts.ts';
-import { ballotsOf, showsDeadlines, showsMajority } from './election-secrets.ts';
-import { decidersOf, outcomeOf } from './election-outcome.ts';
-import { isOpen, TOGETHER, winnersOf, type Round, type Vote } from './vote-rounds.ts';
+import type { ElectionFacts, ElectionStore } from './election-facts.ts';
+import { ballotsOf, showsDeadlines, showsMajority } from './election-visibility.ts';
+import { decidersOf, electionOutcomeOf } from './election-outcome.ts';
+import {
+  isOpen,
+  SIMULTANEOUS_WITHIN,
+  winnersOf,
+  type VoteRound,
+  type Vote,
+} from './vote-rounds.ts';
 
 export function electionVerdict(facts: ElectionFacts): FigureVerdict {
   if (facts.data !== null) return dataVerdict(facts.data);
-  const outcome = outcomeOf(facts);
+  const outcome = electionOutcomeOf(facts);
   const stores = 'stores' in outcome ? nodeNames(outcome.stores) : '';
   const store = 'store' in outcome ? nodeName(outcome.store) : '';
   const time = 'time' in outcome ? duration(outcome.time) : '';
@@ -115,7 +121,7 @@ export function electionVerdict(facts: ElectionFacts): FigureVerdict {
 }
 
 /** Returns alternative titles for a round, from the longest to the shortest. The round's result is set in bold. */
-export function roundTitles(round: Round, facts: ElectionFacts): Part[][] {
+export function roundTitles(round: VoteRound, facts: ElectionFacts): TextPart[][] {
   const { term, candidacies } = round;
   const winners = winnersOf(round);
   const named = winners.length > 0 ? winners : candidacies.map(({ store }) => store).toSorted();
@@ -148,10 +154,10 @@ export function roundTitles(round: Round, facts: ElectionFacts): Part[][] {
 }
 
 /** Says which stores asked for votes in a round. */
-export function roundCaption({ candidacies, from }: Round, { stores }: ElectionFacts): string {
+export function roundCaption({ candidacies, from }: VoteRound, { stores }: ElectionFacts): string {
   const count = candidacies.length;
   if (count === 1) return t('{store} alone', { store: nodeName(candidacies[0]?.store ?? '') });
-  if (candidacies.some(({ at }) => at - from > TOGETHER))
+  if (candidacies.some(({ at }) => at - from > SIMULTANEOUS_WITHIN))
     return nodeNames(candidacies.map(({ store }) => store).toSorted());
   return count === stores.length ? t('all at once') : t('{count} at once', { count });
 }
@@ -186,7 +192,7 @@ function refusalWords(voter: string, { refusal }: Vote): string[] {
 }
 
 /** Returns alternative labels for a ballot, from the longest to the shortest. */
-export function ballotWords(vote: Vote, round: Round): string[] {
+export function ballotWords(vote: Vote, round: VoteRound): string[] {
   const voter = nodeName(vote.voter);
   switch (vote.state) {
     case 'counted':
@@ -211,13 +217,16 @@ export const majorityWords = (needed: number): string[] => [
   t('{needed} to win', { needed }),
 ];
 
-export function statusWord({ standing, knowsLeader }: Elector, { show }: ElectionFacts): string {
+export function statusWord(
+  { standing, knowsLeader }: ElectionStore,
+  { show }: ElectionFacts,
+): string {
   if (standing === 'pre-candidate') return t('asking');
   const isIdle = standing === 'follower' && !knowsLeader && show.includes('plain');
-  return isIdle ? t('waiting') : standingWord(standing);
+  return isIdle ? t('waiting') : roleLabel(standing);
 }
 
-function storeLines(elector: Elector, facts: ElectionFacts, isSecret: boolean): string[] {
+function storeLines(elector: ElectionStore, facts: ElectionFacts, isSecret: boolean): string[] {
   const store = nodeName(elector.store);
   const status = statusWord(elector, facts);
   const last = elector.spans.at(-1);
@@ -244,7 +253,7 @@ function storeLines(elector: Elector, facts: ElectionFacts, isSecret: boolean): 
   ];
 }
 
-function roundLines(round: Round, facts: ElectionFacts, isSecret: boolean): string[] {
+function roundLines(round: VoteRound, facts: ElectionFacts, isSecret: boolean): string[] {
   const [title = []] = roundTitles(round, facts);
   const { needed } = round;
   return [

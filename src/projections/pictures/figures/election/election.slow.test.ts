@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import { electionFacts, type ElectionFacts } from './election-facts.ts';
 import { ELECTION } from './election-figure.ts';
-import { outcomeOf } from './election-outcome.ts';
-import { countOf, winnersOf } from './vote-rounds.ts';
+import { electionOutcomeOf } from './election-outcome.ts';
+import { countVotes, winnersOf } from './vote-rounds.ts';
 import { isDrawnFrom } from '../kit/run.ts';
 import { foldRecord } from '../../../fold/fold.ts';
 import { newWorld } from '../../../state/world.ts';
@@ -16,7 +16,7 @@ import {
   atEachMove,
   atEachStep,
   scenesWith,
-  type Shown,
+  type ShownFigure,
 } from '../../../../testing/harness/drivers/figure-runs.ts';
 import { everyNth } from '../../../../testing/harness/whole-matrix.ts';
 
@@ -54,9 +54,9 @@ function oracle(journal: readonly JournalRecord[]) {
   return { leader, term, vacancy, votes, wins, stood, tie, tieCost, isTied };
 }
 
-function check({ where, run, ask, journal }: Shown): string {
+function check({ where, run, ask, journal }: ShownFigure): string {
   const facts = electionFacts(run, ask);
-  const outcome = outcomeOf(facts);
+  const outcome = electionOutcomeOf(facts);
   const truth = oracle(journal);
   const winners = journal.flatMap(({ id, event }) =>
     event.type === 'raft/became-leader' && event.term === truth.term ? [id.node] : [],
@@ -72,7 +72,7 @@ function check({ where, run, ask, journal }: Shown): string {
       where,
     ).toEqual(truth.stood.get(round.term));
     for (const each of round.candidacies)
-      expect(countOf(each), where).toBe(truth.votes.get(`${round.term} ${each.store}`));
+      expect(countVotes(each), where).toBe(truth.votes.get(`${round.term} ${each.store}`));
   }
   for (const { spans } of facts.stores)
     for (const span of spans)

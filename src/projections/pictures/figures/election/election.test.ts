@@ -9,7 +9,7 @@ import {
   atEachStep,
   playTry,
   sceneOf,
-  type Shown,
+  type ShownFigure,
 } from '../../../../testing/harness/drivers/figure-runs.ts';
 import { disruptive } from '../../../../lessons/scenes/disruptive.ts';
 import { elect } from '../../../../lessons/scenes/elect.ts';
@@ -20,7 +20,7 @@ import { splitVote } from '../../../../lessons/scenes/split-vote.ts';
 
 const plain = (text: string): string => text.replaceAll('\u00a0', ' ');
 
-function read({ run, ask }: Pick<Shown, 'run' | 'ask'>) {
+function read({ run, ask }: Pick<ShownFigure, 'run' | 'ask'>) {
   const facts = electionFacts(run, ask);
   return {
     facts,

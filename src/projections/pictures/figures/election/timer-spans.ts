@@ -7,12 +7,12 @@ import type { Micros, NodeId, RegionId } from '../../../../tikv/ids.ts';
 import { ROLE_AFTER, type Role } from '../../../state/raft.ts';
 import type { FigureRun } from '../kit/run.ts';
 
-interface Stretch {
+interface Interval {
   readonly from: Micros;
   to: Micros;
 }
 
-export interface Wait extends Stretch {
+export interface TimerWait extends Interval {
   readonly kind: 'wait';
   /** The timeout, and the time at which it expires unless it is reset. */
   length: Micros;
@@ -22,12 +22,12 @@ export interface Wait extends Stretch {
   readonly isHeard: boolean;
 }
 
-export type Span =
-  | Wait
+export type TimerSpan =
+  | TimerWait
   /** A leader's messages reset the timer at each of the `beats`. */
-  | (Stretch & { readonly kind: 'follows'; readonly beats: Micros[] })
-  | (Stretch & { readonly kind: 'leads'; readonly term: number })
-  | (Stretch & { readonly kind: 'down' | 'paused' | 'asleep' });
+  | (Interval & { readonly kind: 'follows'; readonly beats: Micros[] })
+  | (Interval & { readonly kind: 'leads'; readonly term: number })
+  | (Interval & { readonly kind: 'down' | 'paused' | 'asleep' });
 
 /** Everything that a replica reported about its timer at one instant. One message often resets the timer twice. */
 interface Moment {
@@ -105,7 +105,7 @@ function momentsOf({ world, records }: FigureRun, region: RegionId, tick: Micros
   return all;
 }
 
-interface Pace {
+interface Timing {
   readonly now: Micros;
   readonly tick: Micros;
   /** A follower that hears from its leader this often counts as following, not as waiting. */
@@ -113,7 +113,7 @@ interface Pace {
 }
 
 /** Ends the newest wait at this instant, and merges it into the span in which the store followed. */
-function follow(spans: Span[], wait: Wait, at: Micros): void {
+function follow(spans: TimerSpan[], wait: TimerWait, at: Micros): void {
   spans.pop();
   const before = spans.at(-1);
   if (before?.kind === 'follows' && before.to === wait.from) {
@@ -122,19 +122,19 @@ function follow(spans: Span[], wait: Wait, at: Micros): void {
   } else spans.push({ kind: 'follows', from: wait.from, to: at, beats: [wait.from] });
 }
 
-function spansFrom(moments: readonly Moment[], { now, tick, gap }: Pace): Span[] {
-  const spans: Span[] = [];
-  let open: Span | null = null;
+function spansFrom(moments: readonly Moment[], { now, tick, gap }: Timing): TimerSpan[] {
+  const spans: TimerSpan[] = [];
+  let open: TimerSpan | null = null;
   let role: Role = 'follower';
   for (const moment of moments) {
     const { at, timer, stops } = moment;
     const before: Role = role;
     role = moment.role ?? role;
-    const wait: Wait | null = open?.kind === 'wait' ? open : null;
+    const wait: TimerWait | null = open?.kind === 'wait' ? open : null;
     const hasAsked = moment.role === 'pre-candidate' || moment.role === 'candidate';
     const goesOn = before === 'pre-candidate' && role === 'candidate';
     const isSteered = moment.role === undefined && (moment.isSteered ?? timer?.isReset === false);
-    let next: Span | null = null;
+    let next: TimerSpan | null = null;
     if (stops !== undefined) next = stops === 'gone' ? null : { kind: stops, from: at, to: now };
     else if (role === 'leader') {
       if (open?.kind === 'leads') continue;
@@ -169,8 +169,8 @@ function spansFrom(moments: readonly Moment[], { now, tick, gap }: Pace): Span[]
 export function timerSpans(
   run: FigureRun,
   region: RegionId,
-  hears: (store: NodeId) => boolean,
-): Map<NodeId, Span[]> {
+  hasLeaderContact: (store: NodeId) => boolean,
+): Map<NodeId, TimerSpan[]> {
   const { now, world } = run;
   const tick = microsOf(world.settings['raftstore.raft-base-tick-interval']);
   const gap = 2 * tick * world.settings['raftstore.raft-heartbeat-ticks'];
@@ -179,7 +179,7 @@ export function timerSpans(
       const spans = spansFrom(moments, { now, tick, gap });
       const last = spans.at(-1);
       const isFresh = last?.kind === 'wait' && last.isHeard && now - last.from <= gap;
-      if (isFresh && last.end === 'running' && hears(store)) follow(spans, last, now);
+      if (isFresh && last.end === 'running' && hasLeaderContact(store)) follow(spans, last, now);
       return [store, spans];
     }),
   );

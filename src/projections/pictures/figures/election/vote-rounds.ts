@@ -3,7 +3,7 @@
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { EventOfType } from '../../../../sim/record.ts';
 import type { Micros, NodeId, PeerId, RegionId } from '../../../../tikv/ids.ts';
-import { isAlive, replicasOf } from '../../../topics/cluster/questions.ts';
+import { isAlive, replicasOf } from '../../../topics/cluster/selectors.ts';
 import { canTalk } from '../../../topics/cluster/reach.ts';
 import { storeOfPeer } from '../../../topics/cluster/region.ts';
 import { raftFlightsOf } from '../../../state/flights.ts';
@@ -14,12 +14,12 @@ import {
   membersOf,
   noMembers,
   votersIn,
-  type Membership,
+  type RegionMembers,
 } from '../../../state/membership.ts';
 import type { World } from '../../../state/world.ts';
 import type { FigureRun } from '../kit/run.ts';
 
-export type Refusal =
+export type VoteRefusal =
   /** The candidate's log is behind the voter's. `key` is the key of the newest write that it lacks, if known. */
   | { readonly kind: 'old-log'; readonly key: Bytes | null }
   /** The voter sent no answer, because it leads or has just heard from its leader. */
@@ -35,7 +35,7 @@ export interface Vote {
    * while the candidate's request is on its way to the voter.
    */
   state: 'counted' | 'on-its-way' | 'uncounted' | 'refused' | 'asked' | 'silent';
-  refusal: Refusal | null;
+  refusal: VoteRefusal | null;
 }
 
 export interface Candidacy {
@@ -46,7 +46,7 @@ export interface Candidacy {
   outcome: 'open' | 'won' | 'lost';
 }
 
-export interface Round {
+export interface VoteRound {
   readonly isPre: boolean;
   /** The term that the winner would lead. */
   readonly term: number;
@@ -58,28 +58,28 @@ export interface Round {
   readonly candidacies: Candidacy[];
 }
 
-export const winnersOf = ({ candidacies }: Round): NodeId[] =>
+export const winnersOf = ({ candidacies }: VoteRound): NodeId[] =>
   candidacies.filter(({ outcome }) => outcome === 'won').map(({ store }) => store);
 
-export const isOpen = (round: Round): boolean =>
+export const isOpen = (round: VoteRound): boolean =>
   winnersOf(round).length === 0 && round.candidacies.some(({ outcome }) => outcome === 'open');
 
-export const countOf = ({ votes }: Candidacy): number =>
+export const countVotes = ({ votes }: Candidacy): number =>
   votes.filter(({ state }) => state === 'counted').length;
 
 /**
  * The time window within which candidates count as campaigning simultaneously. It is also used to group pre-votes into
  * rounds. Terms alone cannot separate those rounds, because a pre-vote does not increase the term.
  */
-export const TOGETHER: Micros = 200_000;
+export const SIMULTANEOUS_WITHIN: Micros = 200_000;
 
 interface Tally {
   readonly world: World;
   readonly region: RegionId;
-  readonly rounds: Round[];
+  readonly rounds: VoteRound[];
   /** Each store's newest pre-vote and newest election. Both are kept, because answers can arrive after the result. */
-  readonly newest: Map<NodeId, { round: Round; candidacy: Candidacy }[]>;
-  readonly members: Map<NodeId, Membership>;
+  readonly newest: Map<NodeId, { round: VoteRound; candidacy: Candidacy }[]>;
+  readonly members: Map<NodeId, RegionMembers>;
   readonly stores: Map<PeerId, NodeId>;
 }
 
@@ -93,7 +93,7 @@ function close({ newest }: Tally, store: NodeId, at: Micros, outcome: 'won' | 'l
   if (outcome === 'won') last.round.to = at;
 }
 
-function stand(
+function addCandidacy(
   tally: Tally,
   store: NodeId,
   { at, isPre, term }: { at: Micros; isPre: boolean; term: number },
@@ -106,7 +106,7 @@ function stand(
     (each) =>
       each.isPre === isPre &&
       each.term === term &&
-      (!isPre || at - each.from <= TOGETHER) &&
+      (!isPre || at - each.from <= SIMULTANEOUS_WITHIN) &&
       each.candidacies.every((other) => other.store !== store),
   );
   if (round === undefined) {
@@ -127,7 +127,7 @@ function stand(
 
 type Answer = EventOfType<'raft/voted' | 'raft/vote-ignored'>;
 
-function refusalOf(tally: Tally, voter: NodeId, event: Answer): Refusal | null {
+function refusalOf(tally: Tally, voter: NodeId, event: Answer): VoteRefusal | null {
   const { world, region } = tally;
   if (event.type === 'raft/vote-ignored') {
     const { leader } = event.verdict.facts;
@@ -181,14 +181,14 @@ function receive(
   }
   const { votes } = last.candidacy;
   votes.splice(votes.indexOf(vote), 1);
-  votes.splice(countOf(last.candidacy), 0, { ...vote, state: 'counted', refusal: null });
+  votes.splice(countVotes(last.candidacy), 0, { ...vote, state: 'counted', refusal: null });
 }
 
 /**
  * Marks the requests and votes that are still on their way. This includes a vote that has been granted, but that the
  * voter is still writing to its disk.
  */
-function markTravelers({ world, region, newest }: Tally, now: Micros): void {
+function markInFlight({ world, region, newest }: Tally, now: Micros): void {
   for (const { round, candidacy } of [...newest.values()].flat()) {
     const request = round.isPre ? 'pre-vote' : 'vote';
     const isFlying = (kind: string, from: NodeId, to: NodeId): boolean =>
@@ -222,7 +222,7 @@ function markTravelers({ world, region, newest }: Tally, now: Micros): void {
  * Ends a round with a split vote, once all answers have arrived and no candidate can win. No record marks this moment,
  * because in Raft the stores remain candidates until their election timers run out.
  */
-function closeIfTied({ world, region }: Tally, round: Round): void {
+function closeIfTied({ world, region }: Tally, round: VoteRound): void {
   const { candidacies, needed, term } = round;
   if (round.isPre || candidacies.length < 2 || needed === null || !isOpen(round)) return;
   const isUnderWay =
@@ -241,7 +241,7 @@ function closeIfTied({ world, region }: Tally, round: Round): void {
 }
 
 /** Returns the Region's elections and pre-votes, oldest first. */
-export function voteRounds({ world, records, now }: FigureRun, region: RegionId): Round[] {
+export function voteRounds({ world, records, now }: FigureRun, region: RegionId): VoteRound[] {
   const stores = new Map(replicasOf(world, region).map(({ peer, store }) => [peer, store]));
   const tally: Tally = { world, region, rounds: [], newest: new Map(), members: new Map(), stores };
   for (const { at, id, event } of records) {
@@ -260,11 +260,11 @@ export function voteRounds({ world, records, now }: FigureRun, region: RegionId)
         break;
       case 'raft/became-pre-candidate':
         close(tally, store, at, 'lost');
-        stand(tally, store, { at, isPre: true, term: event.term + 1 });
+        addCandidacy(tally, store, { at, isPre: true, term: event.term + 1 });
         break;
       case 'raft/became-candidate':
         close(tally, store, at, tally.newest.get(store)?.at(-1)?.round.isPre ? 'won' : 'lost');
-        stand(tally, store, { at, isPre: false, term: event.term });
+        addCandidacy(tally, store, { at, isPre: false, term: event.term });
         break;
       case 'raft/became-leader':
       case 'raft/became-follower':
@@ -286,7 +286,7 @@ export function voteRounds({ world, records, now }: FigureRun, region: RegionId)
       default:
     }
   }
-  markTravelers(tally, now);
+  markInFlight(tally, now);
   for (const round of tally.rounds) closeIfTied(tally, round);
   return tally.rounds;
 }

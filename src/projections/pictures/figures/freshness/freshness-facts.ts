@@ -6,15 +6,19 @@ import type { Micros } from '../../../../tikv/ids.ts';
 import { physicalOf, tsOf, type PlainTs } from '../../../../tikv/mvcc/timestamp.ts';
 import { operationStatus } from '../../../topics/clients/operation-status.ts';
 import { pdNode } from '../../../topics/cluster/pd-group.ts';
-import { instantOn, isAlive, replicasOf } from '../../../topics/cluster/questions.ts';
+import { instantOn, isAlive, replicasOf } from '../../../topics/cluster/selectors.ts';
 import type { Operation } from '../../../state/clients.ts';
 import { shown } from '../../../state/format.ts';
 import { isVersion, valueOf, type KeyVersions } from '../../../state/mvcc.ts';
 import type { Replica } from '../../../state/raft.ts';
 import type { World } from '../../../state/world.ts';
-import { regionOfKey, versionsNow, versionsOfKey } from '../../../topics/transactions/key-home.ts';
+import {
+  regionOfKey,
+  versionsNow,
+  versionsOfKey,
+} from '../../../topics/transactions/key-lookup.ts';
 import { isStaleRead, servedAloneBy } from '../../../topics/transactions/staleness.ts';
-import type { FigureAsk } from '../kit/figure.ts';
+import type { FigureOptions } from '../kit/figure.ts';
 import type { FigureRun } from '../kit/run.ts';
 import { isLeading } from '../../../topics/cluster/replica-state.ts';
 
@@ -39,8 +43,8 @@ function staleReadOf({ world, records, now }: FigureRun, operation: Operation) {
   const { client, request, startedAt, endedAt, readTs, reads, used = [], fallback } = operation;
   const first = reads?.find(({ isStale }) => isStale);
   const end = endedAt ?? now;
-  const [lock = null] = world.transactions.list.flatMap(({ startTs, met }) =>
-    met
+  const [lock = null] = world.transactions.list.flatMap(({ startTs, met: encountered }) =>
+    encountered
       .filter(({ op }) => op === operation.op)
       .map(({ key, status }) => ({ key, startTs, isRolledBack: status === 'rolled-back' })),
   );
@@ -65,7 +69,7 @@ function staleReadOf({ world, records, now }: FigureRun, operation: Operation) {
   };
 }
 
-function safeTsMetBy({ records }: FigureRun, read: StaleRead, replica: Replica): number {
+function safeTsSeenBy({ records }: FigureRun, read: StaleRead, replica: Replica): number {
   const { store, region, safeTs } = replica;
   if (store === read.asked) return read.refusedAt ?? safeTs;
   const { event } =
@@ -87,8 +91,8 @@ const isHeldBack = ({ lock }: KeyVersions): boolean =>
 function keyOf(world: World, key: Bytes, held: StaleRead | null) {
   const rows = versionsOfKey(world, key);
   // A lock that the read has rolled back was still there when the read began.
-  const met = held?.lock?.key === key && held.lock.isRolledBack ? held.lock : null;
-  const startTs = (rows && isHeldBack(rows) ? rows.lock : met)?.startTs;
+  const encountered = held?.lock?.key === key && held.lock.isRolledBack ? held.lock : null;
+  const startTs = (rows && isHeldBack(rows) ? rows.lock : encountered)?.startTs;
   const versions = rows?.writes
     .filter(isVersion)
     .map((write) => ({ from: momentOf(world, write.commitTs), value: valueOf(rows, write) }));
@@ -96,7 +100,7 @@ function keyOf(world: World, key: Bytes, held: StaleRead | null) {
     name: shown(key),
     versions: versions?.toReversed() ?? [],
     lockedFrom: startTs === undefined ? null : momentOf(world, startTs),
-    isRolledBack: met !== null && met.startTs === startTs,
+    isRolledBack: encountered !== null && encountered.startTs === startTs,
   };
 }
 
@@ -134,7 +138,7 @@ function detourOf(world: World, times: ReturnType<typeof timesOf>) {
   return { client: read.client, follower: read.store, leader: leader.store };
 }
 
-export function freshnessFacts(run: FigureRun, ask: FigureAsk) {
+export function freshnessFacts(run: FigureRun, ask: FigureOptions) {
   const { world, now } = run;
   const reads = Object.values(world.clients)
     .flatMap(({ ended, open }) => [...ended, ...open])
@@ -173,7 +177,7 @@ export function freshnessFacts(run: FigureRun, ask: FigureAsk) {
     showsReplicas: !showsTimes && !ask.show.includes('no-replicas'),
     replicas: replicasOf(world, region).map((replica) => {
       const { store, role } = replica;
-      const safeTs = held ? safeTsMetBy(run, held, replica) : replica.safeTs;
+      const safeTs = held ? safeTsSeenBy(run, held, replica) : replica.safeTs;
       const isUp = isAlive(world, store);
       const safeUntil = isUp && safeTs > 0 ? momentOf(world, safeTs) : null;
       return { store, isUp, leads: role === 'leader', safeUntil };

@@ -5,7 +5,7 @@ import { paragraph, rich, t } from '../../../../language/translate.ts';
 import { answerWords, endedLine } from '../../../topics/clients/outcome-words.ts';
 import { duration, nodeName, shown, nodeNames } from '../../../state/format.ts';
 import { asSentence, textOfParts } from '../../../topics/wording/line.ts';
-import { verdict, type Figure, type FigureVerdict } from '../kit/figure.ts';
+import { verdict, type FigureDef, type FigureVerdict } from '../kit/figure.ts';
 import {
   freshnessFacts,
   type ReadKind,
@@ -114,7 +114,7 @@ function textOf(facts: FreshnessFacts, isSecret: boolean): string[] {
   return lines;
 }
 
-export const FRESHNESS: Figure<FreshnessFacts> = {
+export const FRESHNESS: FigureDef<FreshnessFacts> = {
   title: () => t('Which moments can each replica read alone?'),
   parts: {
     times: () => t('In place of the lanes, how long a client’s newest read of each kind took'),

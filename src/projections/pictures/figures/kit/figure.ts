@@ -1,7 +1,7 @@
 // The interface of a figure, which is a diagram of one subject, such as an election. A figure extracts its data from a
 // run, sums that data up in one sentence, and describes it as text. The drawing itself is in `ui`.
 
-import type { Part } from '../../../../language/translate.ts';
+import type { TextPart } from '../../../../language/translate.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
 import type { FigureRun } from './run.ts';
 
@@ -23,14 +23,14 @@ export type Hue =
 
 /** A sentence that sums up what a figure currently shows. `hues` gives the colors of its bold parts, in order. */
 export interface FigureVerdict {
-  readonly parts: readonly Part[];
+  readonly parts: readonly TextPart[];
   readonly hues: readonly Hue[];
 }
 
-export const verdict = (parts: Part[], ...hues: Hue[]): FigureVerdict => ({ parts, hues });
+export const verdict = (parts: TextPart[], ...hues: Hue[]): FigureVerdict => ({ parts, hues });
 
 /** The options with which a lesson or the user selects what a figure shows. */
-export interface FigureAsk {
+export interface FigureOptions {
   readonly region: RegionId;
   /** The optional parts to draw, as in a scene's `show`. */
   readonly show: readonly string[];
@@ -45,7 +45,7 @@ export interface FigureAsk {
 
 type Described = Readonly<Record<string, () => string>>;
 
-export interface Figure<Facts = unknown> {
+export interface FigureDef<Facts = unknown> {
   readonly title: () => string;
   /** The figure's optional parts, each with a description. A scene turns a part on by listing its name in `show`. */
   readonly parts: Described;
@@ -59,7 +59,7 @@ export interface Figure<Facts = unknown> {
   /** The unit of a handle's values, for each place that is on an axis of time. */
   readonly handleUnits?: Readonly<Record<string, 'ms' | 's'>>;
   /** Derives what the figure shows, as plain data without sentences. It must work for any run. */
-  facts(run: FigureRun, ask: FigureAsk): Facts;
+  facts(run: FigureRun, ask: FigureOptions): Facts;
   verdict(facts: Facts): FigureVerdict;
   /**
    * Describes the figure in sentences, for screen readers, handouts and the console. With `isSecret`, it leaves out

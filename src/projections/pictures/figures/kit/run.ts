@@ -3,7 +3,7 @@
 
 import type { JournalRecord, LoomEvent } from '../../../../sim/record.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
-import type { Message } from '../../../../tikv/node/message.ts';
+import type { NodeMessage } from '../../../../tikv/node/message.ts';
 import type { World } from '../../../state/world.ts';
 import { isBackground } from '../../../topics/network/message-kind.ts';
 
@@ -23,7 +23,7 @@ const TRAFFIC: ReadonlySet<LoomEvent['type']> = new Set([
 ]);
 
 /** No other event shows when PD's leader renewed its lease, or how long a MsgTimeoutNow was in flight. */
-function isAboutLease(message: Message): boolean {
+function isAboutLease(message: NodeMessage): boolean {
   if (message.type === 'raft') return message.message.msgType === 'MsgTimeoutNow';
   return message.type === 'pd-raft' && (message.message.context ?? '') !== '';
 }

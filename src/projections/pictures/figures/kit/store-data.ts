@@ -6,7 +6,7 @@ import type { NodeId } from '../../../../tikv/ids.ts';
 import { nodeName, nodeNames, series, shown } from '../../../state/format.ts';
 import type { Replica } from '../../../state/raft.ts';
 import type { World } from '../../../state/world.ts';
-import { heldKey } from '../../cluster/replica-keys.ts';
+import { replicaKey } from '../../cluster/replica-keys.ts';
 import type { FigureVerdict } from './figure.ts';
 
 export interface StoreValue {
@@ -22,7 +22,7 @@ export interface StoreData {
 }
 
 export function storeValueOf(world: World, replica: Replica, key: Bytes | null): StoreValue {
-  const { state, value } = heldKey(world, replica, { space: 'raw', key: key ?? '' }, world.at);
+  const { state, value } = replicaKey(world, replica, { space: 'raw', key: key ?? '' }, world.at);
   return { store: replica.store, applied: replica.applied, value: state !== 'not-kept' && value };
 }
 

@@ -2,15 +2,15 @@
 // received.
 
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
-import { operationOfCall } from '../../../topics/cluster/questions.ts';
+import { operationOfCall } from '../../../topics/cluster/selectors.ts';
 import type { Operation } from '../../../state/clients.ts';
 import type { FigureRun } from '../kit/run.ts';
-import type { Entry } from './replica-logs.ts';
+import type { FigureEntry } from './replica-logs.ts';
 import { isSetupOp } from '../../../state/samples.ts';
 
 export interface ClientWrite {
   readonly client: NodeId;
-  readonly entry: Entry;
+  readonly entry: FigureEntry;
   readonly heard: 'waiting' | 'confirmed' | 'failed' | 'unknown';
 }
 
@@ -19,7 +19,7 @@ const WRITES_KEPT = 5;
 
 const HEARD = { ok: 'confirmed', failed: 'failed', undetermined: 'unknown' } as const;
 
-function heardBy({ outcome, abandoned }: Operation): ClientWrite['heard'] {
+function resultOf({ outcome, abandoned }: Operation): ClientWrite['heard'] {
   if (outcome !== null) return HEARD[outcome.status];
   return abandoned ? 'unknown' : 'waiting';
 }
@@ -37,7 +37,7 @@ export function clientWritesOf({ world, records }: FigureRun, region: RegionId):
     if (isSetupOp(world, operation.op)) continue;
     const { key, value } = operation.request;
     const entry = { index, term, content: { type: 'put', key, value } } as const;
-    writes.set(operation.op, { client, entry, heard: heardBy(operation) });
+    writes.set(operation.op, { client, entry, heard: resultOf(operation) });
   }
   return [...writes.values()];
 }

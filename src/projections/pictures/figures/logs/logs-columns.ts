@@ -1,41 +1,45 @@
 // Chooses which entries get a column in the Logs figure, and what each replica has there. The remaining entries share
 // columns.
 
-import { isAlive } from '../../../topics/cluster/questions.ts';
+import { isAlive } from '../../../topics/cluster/selectors.ts';
 import { raftFlightsOf } from '../../../state/flights.ts';
-import { fatesAt, type Fate, type Group } from './entry-fate.ts';
-import { isSame, rememberedAt, type Entry, type ReplicaLog } from './replica-logs.ts';
+import { outcomesAt, type EntryOutcome, type RegionLogs } from './entry-outcome.ts';
+import { isSameEntry, rememberedAt, type FigureEntry, type ReplicaLog } from './replica-logs.ts';
 
-export type Cell =
+export type LogsCell =
   /** `gone` was only in the memory of a store that lost power, and `wiped` was on a disk that is destroyed. */
   | {
       readonly kind: 'disk' | 'memory' | 'gone' | 'wiped' | 'lost' | 'coming' | 'held';
-      readonly entry: Entry;
+      readonly entry: FigureEntry;
     }
   /** Several entries share the column. The term is null if theirs differ. */
   | { readonly kind: 'several'; readonly count: number; readonly term: number | null }
   | { readonly kind: 'compacted' };
 
-export interface Column {
+export interface LogsColumn {
   readonly from: number;
   readonly to: number;
   /** One cell for each row. */
-  readonly cells: readonly (Cell | null)[];
+  readonly cells: readonly (LogsCell | null)[];
   /** The entry's outcome, or null for a column of several entries. */
-  readonly fate: Fate | null;
+  readonly outcome: EntryOutcome | null;
 }
 
-export interface Wanted {
+export interface ColumnOptions {
   /** The earliest index that any log can have. */
   readonly start: number;
   readonly end: number;
   /** The index of an entry that must get its own column. */
   readonly focus: number | null;
-  readonly lost: Entry | null;
+  readonly lost: FigureEntry | null;
 }
 
 /** The indexes at which a column begins, most informative first. */
-function beginnings({ logs }: Group, { start, end, focus }: Wanted, most: number): number[] {
+function beginnings(
+  { logs }: RegionLogs,
+  { start, end, focus }: ColumnOptions,
+  most: number,
+): number[] {
   const kept = logs.filter(({ last }) => last > 0);
   const shortest = Math.max(start, Math.min(end, ...kept.map(({ last }) => last)));
   const compacted = Math.max(start, ...kept.map(({ first }) => first));
@@ -52,7 +56,7 @@ function beginnings({ logs }: Group, { start, end, focus }: Wanted, most: number
   ].filter((index) => index >= start && index <= end);
 }
 
-function sentTo({ world, region }: Group, log: ReplicaLog, index: number): Cell | null {
+function sentTo({ world, region }: RegionLogs, log: ReplicaLog, index: number): LogsCell | null {
   for (const { to, from, message, doomed, heldAt } of raftFlightsOf(world, region)) {
     if (to !== log.store || doomed !== null || message.type !== 'raft') continue;
     // A dead sender's message on a held link would only distract.
@@ -67,16 +71,21 @@ function sentTo({ world, region }: Group, log: ReplicaLog, index: number): Cell 
   return null;
 }
 
-function cellAt(group: Group, log: ReplicaLog, index: number, lost: Entry | null): Cell | null {
+function cellAt(
+  group: RegionLogs,
+  log: ReplicaLog,
+  index: number,
+  lost: FigureEntry | null,
+): LogsCell | null {
   if (index < log.first) return { kind: 'compacted' };
   const entry = rememberedAt(log, index);
   if (entry === null) return log.isDestroyed ? null : sentTo(group, log, index);
-  if (log.isDestroyed) return { kind: isSame(entry, lost) ? 'lost' : 'wiped', entry };
+  if (log.isDestroyed) return { kind: isSameEntry(entry, lost) ? 'lost' : 'wiped', entry };
   if (index > log.last) return { kind: 'gone', entry };
   return { kind: index > log.lastOnDisk ? 'memory' : 'disk', entry };
 }
 
-function cellOver(log: ReplicaLog, from: number, to: number): Cell | null {
+function cellOver(log: ReplicaLog, from: number, to: number): LogsCell | null {
   if (to < log.first) return { kind: 'compacted' };
   const first = Math.max(from, log.first);
   const last = Math.min(to, log.last);
@@ -86,20 +95,20 @@ function cellOver(log: ReplicaLog, from: number, to: number): Cell | null {
 }
 
 /** Only the logs in `rows` get cells, but an entry's outcome depends on the whole group. */
-export function columnsOf(
-  group: Group,
+export function logColumnsOf(
+  group: RegionLogs,
   rows: readonly ReplicaLog[],
-  wanted: Wanted,
+  options: ColumnOptions,
   most: number,
-): Column[] {
-  const starts = [...new Set(beginnings(group, wanted, most))]
+): LogsColumn[] {
+  const starts = [...new Set(beginnings(group, options, most))]
     .slice(0, most)
     .toSorted((a, b) => a - b);
   return starts.map((from, i) => {
-    const to = (starts[i + 1] ?? wanted.end + 1) - 1;
+    const to = (starts[i + 1] ?? options.end + 1) - 1;
     const cells = rows.map((log) =>
-      from === to ? cellAt(group, log, from, wanted.lost) : cellOver(log, from, to),
+      from === to ? cellAt(group, log, from, options.lost) : cellOver(log, from, to),
     );
-    return { from, to, cells, fate: from === to ? (fatesAt(group, from)[0] ?? null) : null };
+    return { from, to, cells, outcome: from === to ? (outcomesAt(group, from)[0] ?? null) : null };
   });
 }

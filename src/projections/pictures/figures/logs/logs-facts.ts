@@ -4,25 +4,31 @@
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../../../tikv/raftstore/bootstrap.ts';
-import { isAlive, leaderOf, membersIn } from '../../../topics/cluster/questions.ts';
-import { standingOf, type Standing } from '../../../topics/raft/replica-status.ts';
+import { isAlive, leaderOf, membersIn } from '../../../topics/cluster/selectors.ts';
+import { detailedStatusOf, type DetailedStatus } from '../../../topics/raft/replica-status.ts';
 import { majoritiesOf, votersIn } from '../../../state/membership.ts';
 import { linkKey, type World } from '../../../state/world.ts';
-import type { FigureAsk } from '../kit/figure.ts';
+import type { FigureOptions } from '../kit/figure.ts';
 import type { FigureRun } from '../kit/run.ts';
 import { dataOf, type StoreData } from '../kit/store-data.ts';
 import { clientWritesOf, type ClientWrite } from './client-writes.ts';
-import { commitIn, fateOf, fatesAt, groupOf, lostWriteIn } from './entry-fate.ts';
-import type { Fate, Group } from './entry-fate.ts';
-import { columnsOf, type Column } from './logs-columns.ts';
-import { prospectsOf, type Prospect } from './next-winners.ts';
-import { isSame, isWrite, logsOf, type ReplicaLog } from './replica-logs.ts';
-import { readOf, regionOfRead, type Read } from './newest-read.ts';
+import {
+  commitIn,
+  entryOutcomeOf,
+  outcomesAt,
+  regionLogsOf,
+  lostWriteIn,
+} from './entry-outcome.ts';
+import type { EntryOutcome, RegionLogs } from './entry-outcome.ts';
+import { logColumnsOf, type LogsColumn } from './logs-columns.ts';
+import { forecastsOf, type VoteForecast } from './next-winners.ts';
+import { isSameEntry, isWrite, logsOf, type ReplicaLog } from './replica-logs.ts';
+import { readOf, regionOfRead, type NewestRead } from './newest-read.ts';
 
-export interface Row {
+export interface LogsRow {
   readonly store: NodeId;
   /** `cut-off` and `slow-link` describe the link from the leader. */
-  readonly status: Standing | 'destroyed' | 'cut-off' | 'slow-link';
+  readonly status: DetailedStatus | 'destroyed' | 'cut-off' | 'slow-link';
   readonly first: number;
   readonly last: number;
   readonly isFromSnapshot: boolean;
@@ -38,23 +44,23 @@ export interface MarkedLink {
 }
 
 export interface LogsFacts {
-  readonly rows: readonly Row[];
-  readonly columns: readonly Column[];
+  readonly rows: readonly LogsRow[];
+  readonly columns: readonly LogsColumn[];
   /** The columns to use instead of `columns` when only three fit. */
-  readonly fewColumns: readonly Column[];
+  readonly fewColumns: readonly LogsColumn[];
   readonly leader: NodeId | null;
   readonly commit: number;
   readonly voters: number;
   readonly needed: number;
   /** The entry that the verdict is about: a lost write, or else the highlighted entry, or else the newest write. */
-  readonly subject: Fate | null;
-  readonly prospects: readonly Prospect[];
+  readonly subject: EntryOutcome | null;
+  readonly prospects: readonly VoteForecast[];
   /** The terms that get a color, oldest first. */
   readonly terms: readonly number[];
   /** The clients' writes, or null unless the part `client` is shown. */
   readonly writes: readonly ClientWrite[] | null;
   /** The newest read, or null unless the part `read` is shown. */
-  readonly read: Read | null;
+  readonly read: NewestRead | null;
   /** Each row's value of the read's key or, with the part `data`, of the subject's key. */
   readonly data: StoreData | null;
   readonly link: MarkedLink | null;
@@ -68,20 +74,24 @@ export interface LogsFacts {
 const START = RAFT_INIT_LOG_INDEX + 1;
 const COLUMNS = 5;
 const FEW_COLUMNS = 3;
-const VIOLETS = 3;
+const TERM_COLORS = 3;
 /** A link with this latency is slow enough to explain why a follower is behind. */
 const SLOW: Micros = 300_000;
 
-function statusOf({ world }: Group, log: ReplicaLog, leader: NodeId | null): Row['status'] {
+function statusOf(
+  { world }: RegionLogs,
+  log: ReplicaLog,
+  leader: NodeId | null,
+): LogsRow['status'] {
   if (log.isDestroyed) return 'destroyed';
-  const standing = standingOf(world, log.replica);
+  const status = detailedStatusOf(world, log.replica);
   const link = leader === null ? undefined : world.links[linkKey(leader, log.store)];
-  if (standing !== 'follower' || link === undefined) return standing;
+  if (status !== 'follower' || link === undefined) return status;
   if (link.cut) return 'cut-off';
-  return link.latency >= SLOW ? 'slow-link' : standing;
+  return link.latency >= SLOW ? 'slow-link' : status;
 }
 
-function rowOf(group: Group, log: ReplicaLog, leader: NodeId | null): Row {
+function rowOf(group: RegionLogs, log: ReplicaLog, leader: NodeId | null): LogsRow {
   const { world, region, logs } = group;
   const { store, first, last, isFromSnapshot, replica } = log;
   const begins = logs.find((each) => each.store === leader)?.first ?? 0;
@@ -107,50 +117,60 @@ function markedLink(world: World, highlight: readonly string[]): MarkedLink | nu
 }
 
 /** If two entries compete for an index, the student cares about the one that a client wrote. */
-function subjectAt(group: Group, index: number, writes: readonly ClientWrite[]): Fate | null {
-  const fates = fatesAt(group, index);
+function subjectAt(
+  group: RegionLogs,
+  index: number,
+  writes: readonly ClientWrite[],
+): EntryOutcome | null {
+  const outcomes = outcomesAt(group, index);
   const sent = writes.find(({ entry }) => entry.index === index);
-  const write = fates.find(({ entry }) => isWrite(entry));
-  return write ?? (sent && fateOf(group, sent.entry)) ?? fates[0] ?? null;
+  const write = outcomes.find(({ entry }) => isWrite(entry));
+  return write ?? (sent && entryOutcomeOf(group, sent.entry)) ?? outcomes[0] ?? null;
 }
 
-function newestWrite(group: Group, end: number, writes: readonly ClientWrite[]): Fate | null {
+function newestWrite(
+  group: RegionLogs,
+  end: number,
+  writes: readonly ClientWrite[],
+): EntryOutcome | null {
   for (let index = end; index > end - COLUMNS; index--) {
-    const fate = subjectAt(group, index, writes);
-    if (fate !== null && isWrite(fate.entry)) return fate;
+    const outcome = subjectAt(group, index, writes);
+    if (outcome !== null && isWrite(outcome.entry)) return outcome;
   }
   return subjectAt(group, end, writes);
 }
 
 /** If there are more terms than colors, an entry that a committed one has replaced loses its color first. */
-function termsIn(columns: readonly Column[]): number[] {
-  const shown = columns.flatMap(({ cells, fate }) =>
+function termsIn(columns: readonly LogsColumn[]): number[] {
+  const shown = columns.flatMap(({ cells, outcome }) =>
     cells.flatMap((cell) => {
       if (cell === null || cell.kind === 'compacted') return [];
       if (cell.kind === 'several')
         return cell.term === null ? [] : { term: cell.term, counts: true };
-      const counts = fate?.kind !== 'committed' || isSame(cell.entry, fate.entry);
+      const counts = outcome?.kind !== 'committed' || isSameEntry(cell.entry, outcome.entry);
       return { term: cell.entry.term, counts };
     }),
   );
   const ranked = shown.toSorted((a, b) => Number(b.counts) - Number(a.counts) || b.term - a.term);
-  return [...new Set(ranked.map(({ term }) => term))].slice(0, VIOLETS).toSorted((a, b) => a - b);
+  return [...new Set(ranked.map(({ term }) => term))]
+    .slice(0, TERM_COLORS)
+    .toSorted((a, b) => a - b);
 }
 
-const keyOf = (fate: Fate | null): Bytes | null =>
-  fate?.entry.content.type === 'put' ? fate.entry.content.key : null;
+const keyOf = (outcome: EntryOutcome | null): Bytes | null =>
+  outcome?.entry.content.type === 'put' ? outcome.entry.content.key : null;
 
 function oneOf(logs: readonly ReplicaLog[], highlight: readonly string[]): ReplicaLog[] {
   const marked = logs.filter(({ store }) => highlight.includes(`store:${store}`));
   return [...marked, ...logs].slice(0, 1);
 }
 
-export function logsFacts(run: FigureRun, ask: FigureAsk): LogsFacts {
+export function logsFacts(run: FigureRun, ask: FigureOptions): LogsFacts {
   const { world } = run;
   const { show, highlight } = ask;
   const showsRead = show.includes('read');
   const region = (showsRead ? regionOfRead(world) : null) ?? ask.region;
-  const group = groupOf(world, region, logsOf(run, region, START));
+  const group = regionLogsOf(world, region, logsOf(run, region, START));
   const leader = leaderOf(world, region)?.store ?? null;
   const writes = show.includes('client') && !showsRead ? clientWritesOf(run, region) : null;
   const lost = lostWriteIn(group);
@@ -164,7 +184,7 @@ export function logsFacts(run: FigureRun, ask: FigureAsk): LogsFacts {
     lost ??
     (named === undefined ? null : subjectAt(group, Number(named), writes ?? [])) ??
     newestWrite(group, end, writes ?? []);
-  const wanted = {
+  const columnOptions = {
     start: START,
     end,
     focus: named === undefined ? (lost?.entry.index ?? null) : Number(named),
@@ -181,11 +201,11 @@ export function logsFacts(run: FigureRun, ask: FigureAsk): LogsFacts {
     (show.includes('data')
       ? dataOf(world, replicas, keyOf(subject) ?? keyOf(newestWrite(group, end, [])))
       : null);
-  const fewColumns = columnsOf(group, logs, wanted, FEW_COLUMNS);
+  const fewColumns = logColumnsOf(group, logs, columnOptions, FEW_COLUMNS);
   const columns =
     showsWinners || stressesTerms || data !== null
       ? fewColumns
-      : columnsOf(group, logs, wanted, COLUMNS);
+      : logColumnsOf(group, logs, columnOptions, COLUMNS);
   const members = membersIn(world, region);
   return {
     rows: logs.map((log) => rowOf(group, log, leader)),
@@ -196,7 +216,7 @@ export function logsFacts(run: FigureRun, ask: FigureAsk): LogsFacts {
     voters: votersIn(members).length,
     needed: Math.max(...majoritiesOf(members).map(({ needed }) => needed)),
     subject,
-    prospects: prospectsOf(group, subject),
+    prospects: forecastsOf(group, subject),
     terms: termsIn(columns),
     writes,
     read,

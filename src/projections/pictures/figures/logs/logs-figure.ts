@@ -1,12 +1,12 @@
 // Defines the Logs figure, which shows each replica's log as a row, so that equal entries line up in a column.
 
 import { t } from '../../../../language/translate.ts';
-import type { Figure } from '../kit/figure.ts';
+import type { FigureDef } from '../kit/figure.ts';
 import { logsFacts, type LogsFacts } from './logs-facts.ts';
 import { termHue } from './logs-labels.ts';
 import { logsText, logsVerdict } from './logs-words.ts';
 
-export const LOGS: Figure<LogsFacts> = {
+export const LOGS: FigureDef<LogsFacts> = {
   title: () => t('Logs'),
   parts: {
     client: () => t('A row with the client’s writes, and what it has heard about each'),

@@ -2,28 +2,28 @@
 
 import { t } from '../../../../language/translate.ts';
 import { entryLabel, setupLabel } from '../../cluster/entry-label.ts';
-import { standingWord } from '../../../topics/raft/replica-words.ts';
+import { roleLabel } from '../../../topics/raft/replica-words.ts';
 import type { Hue } from '../kit/figure.ts';
 import type { ClientWrite } from './client-writes.ts';
-import type { Fate } from './entry-fate.ts';
-import type { LogsFacts, Row } from './logs-facts.ts';
-import type { Entry } from './replica-logs.ts';
+import type { EntryOutcome } from './entry-outcome.ts';
+import type { LogsFacts, LogsRow } from './logs-facts.ts';
+import type { FigureEntry } from './replica-logs.ts';
 
 /** The figure's cells are large, so they show more of a long key or value. */
-export const contentLabel = ({ content, isSetup }: Entry): string =>
+export const contentLabel = ({ content, isSetup }: FigureEntry): string =>
   isSetup ? setupLabel() : entryLabel(content, 40);
 
 /** Names an entry in a sentence: a put by what it writes, and any other entry by its index. */
-export const entryName = (entry: Entry): string =>
+export const entryName = (entry: FigureEntry): string =>
   entry.content.type === 'put' && !entry.isSetup
     ? contentLabel(entry)
     : t('entry {index}', { index: entry.index });
 
-export function statusLabel({ status }: Row): string {
+export function statusLabel({ status }: LogsRow): string {
   if (status === 'destroyed') return t('no disk');
   if (status === 'cut-off') return t('cut off');
   if (status === 'slow-link') return t('slow link');
-  return standingWord(status === 'pre-candidate' ? 'candidate' : status);
+  return roleLabel(status === 'pre-candidate' ? 'candidate' : status);
 }
 
 const HEARD: Readonly<Record<ClientWrite['heard'], () => string>> = {
@@ -34,16 +34,16 @@ const HEARD: Readonly<Record<ClientWrite['heard'], () => string>> = {
 };
 
 /** A shorter label for narrow cells. */
-export const shortHeardLabel = (write: ClientWrite): string =>
+export const shortResultLabel = (write: ClientWrite): string =>
   write.heard === 'confirmed'
     ? t('done')
     : write.heard === 'unknown'
       ? t('unsure')
-      : heardLabel(write);
+      : resultLabel(write);
 
-export const heardLabel = ({ heard }: ClientWrite): string => HEARD[heard]();
+export const resultLabel = ({ heard }: ClientWrite): string => HEARD[heard]();
 
-const NOTES: Readonly<Record<Fate['kind'], (needed: number) => string>> = {
+const NOTES: Readonly<Record<EntryOutcome['kind'], (needed: number) => string>> = {
   committed: () => t('committed'),
   lost: () => t('lost'),
   replaced: () => t('replaced'),
@@ -54,7 +54,7 @@ const NOTES: Readonly<Record<Fate['kind'], (needed: number) => string>> = {
   gone: () => t('gone'),
 };
 
-export const fateLabel = ({ kind }: Fate, needed: number): string => NOTES[kind](needed);
+export const outcomeLabel = ({ kind }: EntryOutcome, needed: number): string => NOTES[kind](needed);
 
 const TERM_HUES: readonly Hue[] = ['term1', 'term2', 'term3'];
 

@@ -11,18 +11,21 @@ import {
 } from '../../../state/format.ts';
 import { verdict, type FigureVerdict } from '../kit/figure.ts';
 import { dataVerdict } from '../kit/store-data.ts';
-import type { Fate } from './entry-fate.ts';
-import type { Cell, Column } from './logs-columns.ts';
-import { rivalsIn, type LogsFacts, type Row } from './logs-facts.ts';
-import { contentLabel, entryName, heardLabel, statusLabel } from './logs-labels.ts';
-import type { Prospect } from './next-winners.ts';
-import { dataText, readText, readVerdict } from './read-words.ts';
+import type { EntryOutcome } from './entry-outcome.ts';
+import type { LogsCell, LogsColumn } from './logs-columns.ts';
+import { rivalsIn, type LogsFacts, type LogsRow } from './logs-facts.ts';
+import { contentLabel, entryName, resultLabel, statusLabel } from './logs-labels.ts';
+import type { VoteForecast } from './next-winners.ts';
+import { dataText, readProgressText, readVerdict } from './read-words.ts';
 
 /**
  * Returns a sentence that says whether a log entry is committed, pending or lost. No sentence begins with the entry's
  * name, because that name contains a key, which must not be capitalized.
  */
-function fateVerdict({ voters, needed }: LogsFacts, { entry, kind, disks }: Fate): FigureVerdict {
+function outcomeVerdict(
+  { voters, needed }: LogsFacts,
+  { entry, kind, disks }: EntryOutcome,
+): FigureVerdict {
   const write = entryName(entry);
   const count = disks.length;
   switch (kind) {
@@ -71,7 +74,7 @@ function fateVerdict({ voters, needed }: LogsFacts, { entry, kind, disks }: Fate
   }
 }
 
-function winnersVerdict(facts: LogsFacts, { entry, kind }: Fate): FigureVerdict | null {
+function winnersVerdict(facts: LogsFacts, { entry, kind }: EntryOutcome): FigureVerdict | null {
   const write = entryName(entry);
   const rivals = listed(rivalsIn(facts).map(nodeName), 'or');
   const { leader, prospects } = facts;
@@ -104,10 +107,14 @@ function winnersVerdict(facts: LogsFacts, { entry, kind }: Fate): FigureVerdict 
  * If every store is down, returns a sentence that predicts whether an uncommitted entry will survive the next election.
  * Returns null in any other situation, or if no possible leader has the entry.
  */
-function outageVerdict(facts: LogsFacts, { entry, kind, disks }: Fate): FigureVerdict | null {
+function outageVerdict(
+  facts: LogsFacts,
+  { entry, kind, disks }: EntryOutcome,
+): FigureVerdict | null {
   const isOpen = kind === 'minority' || kind === 'uncounted';
-  const isDark = facts.rows.every(({ status }) => status === 'down');
-  if (!isOpen || !isDark || !facts.prospects.some(({ wins, keeps }) => wins && keeps)) return null;
+  const isAllDown = facts.rows.every(({ status }) => status === 'down');
+  if (!isOpen || !isAllDown || !facts.prospects.some(({ wins, keeps }) => wins && keeps))
+    return null;
   const write = entryName(entry);
   if (rivalsIn(facts).length === 0)
     return verdict(
@@ -125,7 +132,7 @@ function outageVerdict(facts: LogsFacts, { entry, kind, disks }: Fate): FigureVe
   );
 }
 
-function snapshotVerdict({ store, last, snapshot }: Row): FigureVerdict {
+function snapshotVerdict({ store, last, snapshot }: LogsRow): FigureVerdict {
   const name = nodeName(store);
   if (snapshot === 'coming')
     return verdict(
@@ -149,7 +156,7 @@ function snapshotVerdict({ store, last, snapshot }: Row): FigureVerdict {
 export function logsVerdict(facts: LogsFacts): FigureVerdict {
   const { subject, rows, showsWinners, commit } = facts;
   if (facts.read !== null && rows.length > 0) return readVerdict(facts.read);
-  if (subject?.kind === 'lost') return fateVerdict(facts, subject);
+  if (subject?.kind === 'lost') return outcomeVerdict(facts, subject);
   if (facts.data !== null && rows.length > 0) return dataVerdict(facts.data);
   const behind = rows.find(({ snapshot }) => snapshot !== null);
   if (behind !== undefined) return snapshotVerdict(behind);
@@ -168,7 +175,7 @@ export function logsVerdict(facts: LogsFacts): FigureVerdict {
     return (
       (showsWinners ? winnersVerdict(facts, subject) : null) ??
       outageVerdict(facts, subject) ??
-      fateVerdict(facts, subject)
+      outcomeVerdict(facts, subject)
     );
   if (facts.columns.length === 0) return verdict(rich('No log has an entry yet.'), 'ink');
   return verdict(
@@ -177,7 +184,7 @@ export function logsVerdict(facts: LogsFacts): FigureVerdict {
   );
 }
 
-function cellText(cell: Cell, { from, to }: Column): string {
+function cellText(cell: LogsCell, { from, to }: LogsColumn): string {
   const entries = entriesWord(from, to);
   if (cell.kind === 'compacted') return t('{entries} compacted', { entries });
   if (cell.kind === 'several') return t('{count} of {entries}', { count: cell.count, entries });
@@ -208,7 +215,7 @@ function rowsText({ rows, columns }: LogsFacts): string[] {
   );
 }
 
-const prospectText = ({ store, votes, wins }: Prospect): string =>
+const forecastText = ({ store, votes, wins }: VoteForecast): string =>
   t(
     '{store} would get {count, plural, one {the vote} other {the votes}} of {voters}, so it {wins, select, true {could} other {could not}} win.',
     { store: nodeName(store), count: votes.length, voters: nodeNames(votes), wins },
@@ -238,14 +245,14 @@ export function logsText(facts: LogsFacts, isSecret: boolean): string[] {
       : []),
     ...linkText(facts),
     ...(facts.data === null ? [] : dataText(facts.data)),
-    ...(facts.read === null ? [] : readText(facts.read)),
+    ...(facts.read === null ? [] : readProgressText(facts.read)),
     ...(writes ?? []).toReversed().map((write) =>
       t('{client} sent {write}: {heard}.', {
         client: nodeName(write.client),
         write: entryName(write.entry),
-        heard: heardLabel(write),
+        heard: resultLabel(write),
       }),
     ),
-    ...(showsWinners && !isSecret ? prospects.map(prospectText) : []),
+    ...(showsWinners && !isSecret ? prospects.map(forecastText) : []),
   ];
 }

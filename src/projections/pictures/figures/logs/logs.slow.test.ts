@@ -2,14 +2,14 @@
 
 import { expect, test } from 'vitest';
 import { must } from '../../../../base/assert.ts';
-import type { Lab } from '../../../../lab/lab.ts';
+import type { ClusterLab } from '../../../../lab/lab.ts';
 import { isDrawnFrom } from '../kit/run.ts';
 import type { LogsFacts } from './logs-facts.ts';
 import { LOGS } from './logs-figure.ts';
 import { foldRecord } from '../../../fold/fold.ts';
 import { newWorld } from '../../../state/world.ts';
 import { textOfParts } from '../../../topics/wording/line.ts';
-import type { Move } from '../../../../scenes/scene-try.ts';
+import type { HandleMove } from '../../../../scenes/scene-try.ts';
 import { memoryHosts } from '../../../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
 import { replay } from '../../../../sim/replay.ts';
@@ -22,7 +22,7 @@ import {
   sceneOf,
   scenesWith,
 } from '../../../../testing/harness/drivers/figure-runs.ts';
-import type { Shown } from '../../../../testing/harness/drivers/figure-runs.ts';
+import type { ShownFigure } from '../../../../testing/harness/drivers/figure-runs.ts';
 import { runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 import { figure8 } from '../../../../lessons/scenes/figure-8.ts';
 import { everyNth } from '../../../../testing/harness/whole-matrix.ts';
@@ -51,16 +51,18 @@ function oracle(journal: readonly JournalRecord[], index: number, term: number) 
 }
 
 function claims({ subject, columns, fewColumns }: LogsFacts) {
-  const fates = [...columns, ...fewColumns].flatMap(({ fate }) => fate ?? []);
-  return [must(subject, 'a subject'), ...fates].map(({ entry: { index, term }, disks, kind }) => ({
-    index,
-    term,
-    disks,
-    isCommitted: kind === 'committed' || kind === 'lost',
-  }));
+  const outcomes = [...columns, ...fewColumns].flatMap(({ outcome }) => outcome ?? []);
+  return [must(subject, 'a subject'), ...outcomes].map(
+    ({ entry: { index, term }, disks, kind }) => ({
+      index,
+      term,
+      disks,
+      isCommitted: kind === 'committed' || kind === 'lost',
+    }),
+  );
 }
 
-function check({ where, run, ask, journal }: Shown): void {
+function check({ where, run, ask, journal }: ShownFigure): void {
   for (const { index, term, ...claimed } of claims(LOGS.facts(run, ask)))
     expect(claimed, `${where}, entry ${index}`).toEqual(oracle(journal, index, term));
 }
@@ -86,7 +88,7 @@ test('the oracle notices a figure that counts a disk too early', async () => {
 });
 
 /** All stores restart without a leader, no log can change, and only the candidate's timer runs out. */
-async function electionOf(lab: Lab, candidate: string): Promise<string[]> {
+async function electionOf(lab: ClusterLab, candidate: string): Promise<string[]> {
   const stores = ['s1', 's2', 's3', 's4', 's5'];
   const replica = (store: string) => must(lab.world.replicas[store]?.[1], store);
   const running = stores.filter((store) => lab.world.nodes[store]?.status === 'up');
@@ -115,7 +117,7 @@ async function electionOf(lab: Lab, candidate: string): Promise<string[]> {
 test('each store of figure 8 really gets the votes that the figure gives it', async () => {
   const scene = sceneOf(figure8);
   const step = scene.script.findIndex((each) => each.try !== undefined);
-  const positions: (readonly Move[])[] = [[]];
+  const positions: (readonly HandleMove[])[] = [[]];
   await atEachMove(scene, 'logs', ({ moves, refused }) => {
     if (refused === null) positions.push(moves);
   });

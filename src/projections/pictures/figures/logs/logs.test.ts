@@ -31,7 +31,9 @@ const kindsIn = ({ columns }: LogsFacts, row: number) =>
 test('an old entry on four disks is not safe, and a question hides who could erase it', async () => {
   const at = await stepsOf(figure8);
   const facts = at('on-most');
-  expect(facts.columns.map(({ from, fate }) => [from, fate?.disks.length, fate?.kind])).toEqual([
+  expect(
+    facts.columns.map(({ from, outcome }) => [from, outcome?.disks.length, outcome?.kind]),
+  ).toEqual([
     [10, 5, 'committed'],
     [11, 4, 'old-term'],
     [12, 1, 'minority'],
@@ -83,11 +85,14 @@ test.each([
   [20, 'Only S1 has bob = 7. Whether it survives depends on who leads next.'],
   [40, 'Every store that could lead next has bob = 7, so it will survive.'],
   [80, '3 of 3 disks have bob = 7, and it is committed.'],
-])('after a power cut %i ms later, the verdict tells the write’s fate', async (value, verdict) => {
-  const { tried } = await playTry(sceneOf(powerCut), 4, [{ name: '$after', value }]);
-  const facts = LOGS.facts(tried.run, { region: 1, show: ['client'], highlight: ['entry:8'] });
-  expect(verdictOf(facts)).toBe(verdict);
-});
+])(
+  'after a power cut %i ms later, the verdict tells the write’s outcome',
+  async (value, verdict) => {
+    const { tried } = await playTry(sceneOf(powerCut), 4, [{ name: '$after', value }]);
+    const facts = LOGS.facts(tried.run, { region: 1, show: ['client'], highlight: ['entry:8'] });
+    expect(verdictOf(facts)).toBe(verdict);
+  },
+);
 
 test('compacted entries share a column, and a snapshot takes their place', async () => {
   const at = await stepsOf(awayForLong);

@@ -6,7 +6,7 @@ import type { RegionId } from '../../../../tikv/ids.ts';
 import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
 import { mapRegions, regionAt } from '../../../topics/cluster/region-map.ts';
 import { storeValueOf, type StoreValue } from '../kit/store-data.ts';
-import type { Operation, Try } from '../../../state/clients.ts';
+import type { Operation, CallAttempt } from '../../../state/clients.ts';
 import { entryAt } from '../../../state/log-window.ts';
 import type { World } from '../../../state/world.ts';
 import type { ReplicaLog } from './replica-logs.ts';
@@ -18,17 +18,17 @@ export interface ReadStore extends StoreValue {
   readonly hasCommittedInTerm: boolean;
 }
 
-export interface Read {
+export interface NewestRead {
   readonly operation: Operation | null;
   readonly key: Bytes | null;
   /** One entry for each row. */
   readonly stores: readonly ReadStore[];
   /** The read's newest call, or null for a write. */
-  readonly attempt: Try | null;
+  readonly attempt: CallAttempt | null;
   readonly isIndexOnItsWay: boolean;
 }
 
-function newestOf({ clients }: World): Pick<Read, 'operation' | 'key'> {
+function newestOf({ clients }: World): Pick<NewestRead, 'operation' | 'key'> {
   const operation = Object.values(clients)
     .flatMap(({ open, ended }) => [...ended.slice(-1), ...open])
     .filter(({ request }) => request.type === 'get' || request.type === 'put')
@@ -48,7 +48,7 @@ export function regionOfRead(world: World): RegionId | null {
   return key === null ? null : regionAt(mapRegions(world), boundOf('raw', key));
 }
 
-export function readOf(world: World, logs: readonly ReplicaLog[]): Read {
+export function readOf(world: World, logs: readonly ReplicaLog[]): NewestRead {
   const { operation, key } = newestOf(world);
   const attempt = operation?.request.type === 'get' ? (operation.tries?.at(-1) ?? null) : null;
   const stores = logs.map(({ replica }): ReadStore => {

@@ -5,11 +5,11 @@ import type { NodeId } from '../../../../tikv/ids.ts';
 import { voteLog } from '../../../../tikv/raft/election-rules.ts';
 import { decide } from '../../../../tikv/rules/decide.ts';
 import type { Broken } from '../../../../tikv/rules/rule.ts';
-import { canDecide } from '../../../topics/cluster/questions.ts';
-import type { Fate, Group } from './entry-fate.ts';
+import { canDecide } from '../../../topics/cluster/selectors.ts';
+import type { EntryOutcome, RegionLogs } from './entry-outcome.ts';
 import { holds, type ReplicaLog } from './replica-logs.ts';
 
-export interface Prospect {
+export interface VoteForecast {
   readonly store: NodeId;
   /** The stores that would vote for this store, starting with itself. */
   readonly votes: readonly NodeId[];
@@ -28,7 +28,10 @@ function wouldVote(voter: ReplicaLog, candidate: ReplicaLog, broken: Broken): bo
  * Predicts how each voter would do as a candidate. There is no prediction if a student has rewritten the vote rule,
  * because only the engine can evaluate the student's version.
  */
-export function prospectsOf({ world, region, logs }: Group, subject: Fate | null): Prospect[] {
+export function forecastsOf(
+  { world, region, logs }: RegionLogs,
+  subject: EntryOutcome | null,
+): VoteForecast[] {
   if ('vote' in world.written || voteLog.id in world.written) return [];
   const voters = logs.filter(({ isVoter, isDestroyed }) => isVoter && !isDestroyed);
   return voters

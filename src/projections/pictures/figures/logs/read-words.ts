@@ -3,18 +3,18 @@
 import { rich, t } from '../../../../language/translate.ts';
 import { answerWords } from '../../../topics/clients/outcome-words.ts';
 import { regionErrorWords } from '../../../topics/clients/region-error-words.ts';
-import type { Operation, Try } from '../../../state/clients.ts';
+import type { Operation, CallAttempt } from '../../../state/clients.ts';
 import { capital, nodeName, shown } from '../../../state/format.ts';
 import { verdict, type FigureVerdict } from '../kit/figure.ts';
 import { dataVerdict, dataWords, distinctData, type StoreData } from '../kit/store-data.ts';
-import type { Read, ReadStore } from './newest-read.ts';
+import type { NewestRead, ReadStore } from './newest-read.ts';
 
 interface ReadStep {
   readonly text: string;
   readonly state: 'done' | 'waiting' | 'failed';
 }
 
-export function readHead({ operation, attempt, key: bytes }: Read): string {
+export function readHead({ operation, attempt, key: bytes }: NewestRead): string {
   if (operation === null) return '';
   const { client, request } = operation;
   const key = shown(bytes ?? '');
@@ -25,7 +25,7 @@ export function readHead({ operation, attempt, key: bytes }: Read): string {
     : t('{client} reads {key} from {store}', { client, key, store: nodeName(attempt.store) });
 }
 
-export function readSteps({ operation, attempt, stores, isIndexOnItsWay }: Read): ReadStep[] {
+export function readSteps({ operation, attempt, stores, isIndexOnItsWay }: NewestRead): ReadStep[] {
   if (operation === null) return [];
   const { client, outcome, setback } = operation;
   const asked = stores.find(({ store }) => store === attempt?.store);
@@ -45,7 +45,7 @@ const step = (text: string, isDone: boolean): ReadStep => ({
 
 function stepsOf(
   { client, tries = [] }: Operation,
-  tried: Try,
+  tried: CallAttempt,
   replica: ReadStore,
   isComing: boolean,
 ): ReadStep[] {
@@ -114,13 +114,13 @@ function stepsOf(
 }
 
 /** Returns the result of the read as text. Returns null for a write, and for a read that has not succeeded. */
-export function readAnswer({ operation, attempt }: Read): string | null {
+export function readAnswer({ operation, attempt }: NewestRead): string | null {
   return attempt !== null && operation?.outcome?.status === 'ok'
     ? answerWords(operation.outcome)
     : null;
 }
 
-export function readVerdict(read: Read): FigureVerdict {
+export function readVerdict(read: NewestRead): FigureVerdict {
   if (read.key === null) return verdict(rich('No key has been read or written yet.'));
   if (distinctData(read).length <= 1 && readAnswer(read) !== null && read.attempt !== null)
     return verdict(
@@ -141,7 +141,7 @@ export const dataText = (data: StoreData): string[] =>
     }),
   );
 
-export const readText = (read: Read): string[] =>
+export const readProgressText = (read: NewestRead): string[] =>
   [readHead(read), ...readSteps(read).map(({ text }) => text)]
     .filter(Boolean)
     .map((clause) => t('{clause}.', { clause }));

@@ -1,15 +1,17 @@
 // Describes each replica's log for the Logs figure: where it begins, where it ends, and how much of it is on disk.
 
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
-import { isAlive, replicasOf, votingReplicas } from '../../../topics/cluster/questions.ts';
-import { lastIndexOf } from '../../../topics/raft/entry.ts';
+import { isAlive, replicasOf, votingReplicas } from '../../../topics/cluster/selectors.ts';
+import { lastIndexOf } from '../../../topics/raft/entry-state.ts';
 import { entryAt } from '../../../state/log-window.ts';
 import type { LogEntry, Replica } from '../../../state/raft.ts';
 import type { FigureRun } from '../kit/run.ts';
 import { isSetupEntry } from '../../../topics/raft/setup-entry.ts';
 
 /** An index and a term together identify an entry. */
-export type Entry = Pick<LogEntry, 'index' | 'term' | 'content'> & { readonly isSetup?: true };
+export type FigureEntry = Pick<LogEntry, 'index' | 'term' | 'content'> & {
+  readonly isSetup?: true;
+};
 
 export interface ReplicaLog {
   readonly store: NodeId;
@@ -69,7 +71,7 @@ export function logsOf(run: FigureRun, region: RegionId, start: number): Replica
 }
 
 /** The world remembers an entry even after a power cut or a destroyed disk has erased it. */
-export function rememberedAt({ replica, isSetup }: ReplicaLog, index: number): Entry | null {
+export function rememberedAt({ replica, isSetup }: ReplicaLog, index: number): FigureEntry | null {
   const entry = entryAt(replica.log, index);
   return (
     entry && {
@@ -81,16 +83,16 @@ export function rememberedAt({ replica, isSetup }: ReplicaLog, index: number): E
   );
 }
 
-export const isSame = (a: Entry | null, b: Entry | null): boolean =>
+export const isSameEntry = (a: FigureEntry | null, b: FigureEntry | null): boolean =>
   a !== null && a.index === b?.index && a.term === b.term;
 
 /** Only committed entries are compacted, so a log that begins after a committed entry counts as having it. */
-export function holds(log: ReplicaLog, entry: Entry, isCommitted: boolean): boolean {
+export function holds(log: ReplicaLog, entry: FigureEntry, isCommitted: boolean): boolean {
   if (entry.index > log.last) return false;
   const own = entryAt(log.replica.log, entry.index);
   return own === null ? isCommitted : own.term === entry.term;
 }
 
 /** Whether a client requested the entry, as opposed to a new leader's empty entry or an admin command. */
-export const isWrite = ({ content }: Entry): boolean =>
+export const isWrite = ({ content }: FigureEntry): boolean =>
   content.type !== 'empty' && content.type !== 'admin';

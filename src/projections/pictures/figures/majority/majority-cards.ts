@@ -4,20 +4,20 @@ import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros, NodeId, PeerId, RegionId } from '../../../../tikv/ids.ts';
 import type { StoreState } from '../../../../tikv/pd/message.ts';
 import { zoneOf } from '../../../topics/cluster/zone.ts';
-import { isAlive, leaderOf, storesOf } from '../../../topics/cluster/questions.ts';
+import { isAlive, leaderOf, storesOf } from '../../../topics/cluster/selectors.ts';
 import { canTalk } from '../../../topics/cluster/reach.ts';
 import { mapped } from '../../../topics/cluster/region-map.ts';
 import { storeStatus } from '../../../topics/cluster/store-status.ts';
-import { lastIndexOf } from '../../../topics/raft/entry.ts';
-import { standingOf, type Standing } from '../../../topics/raft/replica-status.ts';
+import { lastIndexOf } from '../../../topics/raft/entry-state.ts';
+import { detailedStatusOf, type DetailedStatus } from '../../../topics/raft/replica-status.ts';
 import { hasEntry } from '../../../topics/raft/writes.ts';
 import type { Replica } from '../../../state/raft.ts';
 import { linkKey, type StableWorld } from '../../../state/world.ts';
 import type { FigureRun } from '../kit/run.ts';
-import type { Put } from './majority-groups.ts';
+import type { LoggedPut } from './majority-groups.ts';
 
 /** A store's newest value of the key. An `open` one is not committed, and a `missed` one lacks the last committed write. */
-export interface Copy {
+export interface ValueCopy {
   readonly value: Bytes | null;
   readonly state: 'current' | 'open' | 'missed';
 }
@@ -25,7 +25,7 @@ export interface Copy {
 export interface StoreCard {
   readonly store: NodeId;
   /** A `vacant` store has no replica, and one with a `tombstone` has deleted it. */
-  readonly standing: Standing | 'destroyed' | 'vacant' | 'tombstone';
+  readonly standing: DetailedStatus | 'destroyed' | 'vacant' | 'tombstone';
   readonly isCutOff: boolean;
   /** The leader, if this store cannot reach it. Without a leader, any running member that this store cannot reach. */
   readonly cannotReach: NodeId | null;
@@ -35,7 +35,7 @@ export interface StoreCard {
   readonly check: { readonly hash: number; readonly isEqual: boolean } | null;
   readonly isInstalling: boolean;
   readonly peer: PeerId | null;
-  readonly copy: Copy | null;
+  readonly copy: ValueCopy | null;
   readonly zone: string | null;
   /** The latency of a message from the leader. */
   readonly delay: Micros | null;
@@ -66,7 +66,12 @@ function appliedValue(
   return newest?.value ?? null;
 }
 
-function copyOf(run: FigureRun, replica: Replica, key: Bytes, committed: Put | null): Copy {
+function copyOf(
+  run: FigureRun,
+  replica: Replica,
+  key: Bytes,
+  committed: LoggedPut | null,
+): ValueCopy {
   const { world } = run;
   const last = lastIndexOf(world, replica);
   const own = replica.log.entries.findLast(
@@ -85,7 +90,7 @@ function copyOf(run: FigureRun, replica: Replica, key: Bytes, committed: Put | n
   return { value: appliedValue(run, replica, key), state: wanted === null ? 'current' : 'missed' };
 }
 
-function standingWithout({ world, records }: FigureRun, region: RegionId, store: NodeId) {
+function statusWithoutReplica({ world, records }: FigureRun, region: RegionId, store: NodeId) {
   if (!isAlive(world, store)) return 'down';
   const hasDeleted = records.some(
     ({ id, event }) =>
@@ -108,15 +113,18 @@ function checkOf({ records }: FigureRun, region: RegionId, store: NodeId): Store
   return { hash: event.hash, isEqual: event.hash === event.leaderHash };
 }
 
-interface CardsAsk {
+interface CardsOptions {
   readonly region: RegionId;
   /** Whether stores without a replica get a card too. */
   readonly hasAll: boolean;
   readonly key: Bytes | null;
-  readonly committed: Put | null;
+  readonly committed: LoggedPut | null;
 }
 
-export function cardsOf(run: FigureRun, { region, hasAll, key, committed }: CardsAsk): StoreCard[] {
+export function cardsOf(
+  run: FigureRun,
+  { region, hasAll, key, committed }: CardsOptions,
+): StoreCard[] {
   const { world } = run;
   const described = world.regions[region]?.region;
   const members = described === undefined ? null : mapped(described).stores;
@@ -133,7 +141,9 @@ export function cardsOf(run: FigureRun, { region, hasAll, key, committed }: Card
     const { kind } = storeStatus(world, store);
     const replica = kind === 'destroyed' ? undefined : world.replicas[store]?.[region];
     const standing =
-      replica === undefined ? standingWithout(run, region, store) : standingOf(world, replica);
+      replica === undefined
+        ? statusWithoutReplica(run, region, store)
+        : detailedStatusOf(world, replica);
     const isLed = leader !== null && leader !== store;
     const apart = needed.find((other) => other !== store && !canTalk(world, other, store));
     const hasCopy = replica?.initialized === true && key !== null;

@@ -2,7 +2,7 @@
 // disagree about the membership.
 
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
-import { canDecide, leaderOf, membersIn, replicasOf } from '../../../topics/cluster/questions.ts';
+import { canDecide, leaderOf, membersIn, replicasOf } from '../../../topics/cluster/selectors.ts';
 import { storeOfPeer } from '../../../topics/cluster/region.ts';
 import { mapped, mapRegions, type MappedRegion } from '../../../topics/cluster/region-map.ts';
 import { canServe } from '../../../topics/cluster/store-status.ts';
@@ -12,7 +12,7 @@ import type { StableWorld, World } from '../../../state/world.ts';
 import { availabilityOf } from '../../../topics/status/availability.ts';
 import { zoneOf } from '../../../topics/cluster/zone.ts';
 
-export interface Count {
+export interface VoterCount {
   readonly voters: readonly NodeId[];
   /** The old and new voter sets during a membership change, and a single set otherwise. */
   readonly sets: readonly { readonly stores: readonly NodeId[]; readonly needed: number }[];
@@ -26,13 +26,13 @@ export interface Count {
 }
 
 /** After a manual recovery, replicas can disagree about the members at the same epoch. The leader's list wins. */
-function asLed(world: StableWorld, region: MappedRegion): MappedRegion {
+function withLeadersMembers(world: StableWorld, region: MappedRegion): MappedRegion {
   const led = leaderOf(world, region.id)?.described ?? null;
   return led?.epoch.confVer === region.region.epoch.confVer ? mapped(led) : region;
 }
 
-export function countOf(world: StableWorld, newest: MappedRegion): Count {
-  const region = asLed(world, newest);
+export function voterCountOf(world: StableWorld, newest: MappedRegion): VoterCount {
+  const region = withLeadersMembers(world, newest);
   const { voters, working, hasMajority } = availabilityOf(world, region);
   const sets = majoritiesOf(membersIn(world, region.id)).map(({ voters: peers, needed }) => ({
     stores: peers.flatMap((peer) => storeOfPeer(region.region, peer) ?? []).toSorted(),
@@ -42,7 +42,7 @@ export function countOf(world: StableWorld, newest: MappedRegion): Count {
     ({ stores, needed }) => stores.filter((store) => working.includes(store)).length - needed,
   );
   // With cut links, everything can depend on the one store that reaches the others.
-  const hangsOnOne = working.some((store) => !availabilityOf(world, region, store).hasMajority);
+  const dependsOnOne = working.some((store) => !availabilityOf(world, region, store).hasMajority);
   const zones = voters.map((store) => zoneOf(world, store));
   const zone = zones.find(
     (each) => each !== null && !canDecide(world, region.id, (at) => zoneOf(world, at) !== each),
@@ -52,7 +52,7 @@ export function countOf(world: StableWorld, newest: MappedRegion): Count {
     sets,
     working: working.length,
     isTorn: voters.filter((store) => canServe(world, store)).length > working.length,
-    spare: hasMajority ? Math.min(...margins, hangsOnOne ? 0 : Infinity) : -1,
+    spare: hasMajority ? Math.min(...margins, dependsOnOne ? 0 : Infinity) : -1,
     weakZone:
       typeof zone === 'string'
         ? { zone, voters: zones.filter((each) => each === zone).length }
@@ -64,7 +64,7 @@ export function countOf(world: StableWorld, newest: MappedRegion): Count {
 export const regionsByRisk = untilChange((world): MappedRegion[] =>
   mapRegions(world)
     .map((region) => {
-      const { spare, weakZone } = countOf(world, region);
+      const { spare, weakZone } = voterCountOf(world, region);
       return { region, spare, isWeak: weakZone !== null };
     })
     .toSorted((a, b) => a.spare - b.spare || Number(b.isWeak) - Number(a.isWeak))

@@ -7,19 +7,19 @@ import {
   isAlive,
   leaderOf,
   replicasOf,
-} from '../../../topics/cluster/questions.ts';
+} from '../../../topics/cluster/selectors.ts';
 import { canTalk } from '../../../topics/cluster/reach.ts';
 import { nodeName, nodeNames } from '../../../state/format.ts';
 import type { World } from '../../../state/world.ts';
 
-export interface Exchange {
+export interface StoreExchange {
   readonly kind: 'snapshot' | 'votes';
   readonly from: NodeId;
   readonly to: readonly NodeId[];
 }
 
 /** Returns the leader's snapshot transfer, or the vote requests of a candidate that can reach no other voter. */
-export function exchangeOf(world: World, region: RegionId): Exchange | null {
+export function exchangeOf(world: World, region: RegionId): StoreExchange | null {
   const reaches = (from: NodeId, to: NodeId): boolean =>
     isAlive(world, to) && canTalk(world, from, to);
   const leader = leaderOf(world, region);
@@ -38,7 +38,7 @@ export function exchangeOf(world: World, region: RegionId): Exchange | null {
   return null;
 }
 
-export function exchangeSentence({ kind, from, to }: Exchange): string {
+export function exchangeSentence({ kind, from, to }: StoreExchange): string {
   const name = nodeName(from);
   return kind === 'snapshot'
     ? t('{name} sends a snapshot to {stores}.', { name, stores: nodeNames(to) })

@@ -4,16 +4,28 @@ import type { Bytes } from '../../../../base/bytes.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import type { Bounds } from '../../../../tikv/raftstore/region.ts';
 import { operationStatus } from '../../../topics/clients/operation-status.ts';
-import { leadersOf, operation, storesOf } from '../../../topics/cluster/questions.ts';
+import { leadersOf, operation, storesOf } from '../../../topics/cluster/selectors.ts';
 import { mapRegions, regionAt } from '../../../topics/cluster/region-map.ts';
 import { movesOf, operatorOn } from '../../../state/pd.ts';
 import type { World } from '../../../state/world.ts';
-import type { FigureAsk } from '../kit/figure.ts';
+import type { FigureOptions } from '../kit/figure.ts';
 import type { FigureRun } from '../kit/run.ts';
 import { cardsOf, type StoreCard } from './majority-cards.ts';
-import { countOf, listsOf, regionsByRisk, type Count, type MemberList } from './majority-count.ts';
-import { exchangeOf, type Exchange } from './majority-exchange.ts';
-import { electedOf, lastPut, savedOf, type Elected, type Saved } from './majority-groups.ts';
+import {
+  voterCountOf,
+  listsOf,
+  regionsByRisk,
+  type VoterCount,
+  type MemberList,
+} from './majority-count.ts';
+import { exchangeOf, type StoreExchange } from './majority-exchange.ts';
+import {
+  electedOf,
+  lastPut,
+  savedOf,
+  type ElectingGroup,
+  type SavedGroup,
+} from './majority-groups.ts';
 
 export type MajorityPart =
   | 'values'
@@ -36,7 +48,7 @@ export type MajorityPart =
 const USUAL_PARTS: readonly MajorityPart[] = ['values', 'saved', 'elected'];
 
 /** The latest `put` or `get` issued to a client, if its key is in this Region. */
-export interface Request {
+export interface LatestRequest {
   readonly client: NodeId;
   readonly type: 'put' | 'get';
   readonly key: Bytes;
@@ -56,18 +68,18 @@ export interface MajorityFacts {
   readonly key: Bytes | null;
   readonly cards: readonly StoreCard[];
   /** Null if the Region does not exist. */
-  readonly count: Count | null;
+  readonly count: VoterCount | null;
   readonly leaders: readonly NodeId[];
-  readonly saved: Saved | null;
+  readonly saved: SavedGroup | null;
   /** Null after a membership change, because a majority of the earlier members proves nothing. */
-  readonly elected: Elected | null;
+  readonly elected: ElectingGroup | null;
   /** The stores in both groups, or null unless the same members first saved the write and then voted. */
   readonly both: readonly NodeId[] | null;
   readonly lists: readonly MemberList[];
-  readonly request: Request | null;
-  readonly exchange: Exchange | null;
+  readonly request: LatestRequest | null;
+  readonly exchange: StoreExchange | null;
   /** The last two replica counts that were requested. */
-  readonly wishes: readonly number[];
+  readonly targets: readonly number[];
   /** The last cluster command requested a membership change, but there is no majority to make it. */
   readonly isChangeBlocked: boolean;
   /** The replica that PD is moving. */
@@ -82,7 +94,7 @@ function requestOf(
   region: RegionId,
   op: number | null,
   isFresh: boolean,
-): Request | null {
+): LatestRequest | null {
   const found = op === null ? null : operation(world, op);
   if (found === null) return null;
   const { request, client, outcome } = found;
@@ -103,21 +115,21 @@ function moveOf({ pd }: World, region: RegionId): MajorityFacts['move'] {
 }
 
 function commandsIn({ world, records }: FigureRun, region: RegionId) {
-  const given = records.flatMap(({ event }) => (event.type === 'command/given' ? [event] : []));
-  const wishIn = ({ command }: (typeof given)[number]): number[] =>
+  const issued = records.flatMap(({ event }) => (event.type === 'command/given' ? [event] : []));
+  const targetIn = ({ command }: (typeof issued)[number]): number[] =>
     command.type === 'config-set' && command.name === 'replication.max-replicas'
       ? [Number(command.value)]
       : [];
-  const asked = given.findLast(({ op }) => op !== null);
-  const done = given.findLast(({ op }) => op === null);
+  const asked = issued.findLast(({ op }) => op !== null);
+  const done = issued.findLast(({ op }) => op === null);
   return {
-    request: requestOf(world, region, asked?.op ?? null, asked === given.at(-1)),
-    wishes: given.flatMap(wishIn).slice(-2),
-    isWishLast: done !== undefined && wishIn(done).length > 0,
+    request: requestOf(world, region, asked?.op ?? null, asked === issued.at(-1)),
+    targets: issued.flatMap(targetIn).slice(-2),
+    isTargetLast: done !== undefined && targetIn(done).length > 0,
   };
 }
 
-function groupsIn(run: FigureRun, region: RegionId, saved: Saved | null) {
+function groupsIn(run: FigureRun, region: RegionId, saved: SavedGroup | null) {
   const changed = run.records.findLastIndex(
     ({ event }) => event.type === 'raftstore/region-changed' && event.region === region,
   );
@@ -129,7 +141,7 @@ function groupsIn(run: FigureRun, region: RegionId, saved: Saved | null) {
   return { saved, elected, both };
 }
 
-export function majorityFacts(run: FigureRun, ask: FigureAsk): MajorityFacts {
+export function majorityFacts(run: FigureRun, ask: FigureOptions): MajorityFacts {
   const { world } = run;
   const parts = ask.show.length === 0 ? USUAL_PARTS : ask.show;
   const regions = mapRegions(world);
@@ -139,9 +151,9 @@ export function majorityFacts(run: FigureRun, ask: FigureAsk): MajorityFacts {
   const region = mapped?.id ?? ask.region;
   const committed = lastPut(world, region, true);
   const key = lastPut(world, region, false)?.key ?? null;
-  const count = mapped === undefined ? null : countOf(world, mapped);
-  const { request, wishes, isWishLast } = commandsIn(run, region);
-  const isUnmet = wishes.some((wish) => wish !== count?.voters.length);
+  const count = mapped === undefined ? null : voterCountOf(world, mapped);
+  const { request, targets, isTargetLast } = commandsIn(run, region);
+  const isUnmet = targets.some((target) => target !== count?.voters.length);
   return {
     parts,
     region,
@@ -156,8 +168,8 @@ export function majorityFacts(run: FigureRun, ask: FigureAsk): MajorityFacts {
     lists: listsOf(world, region),
     request,
     exchange: exchangeOf(world, region),
-    wishes,
-    isChangeBlocked: isWishLast && isUnmet && count !== null && count.spare < 0,
+    targets,
+    isChangeBlocked: isTargetLast && isUnmet && count !== null && count.spare < 0,
     move: moveOf(world, region),
   };
 }

@@ -1,7 +1,7 @@
 // Defines the Majority figure: a card for each store of one Region, with outlines around the deciding groups.
 
 import { t } from '../../../../language/translate.ts';
-import type { Figure } from '../kit/figure.ts';
+import type { FigureDef } from '../kit/figure.ts';
 import { majorityFacts, type MajorityFacts, type MajorityPart } from './majority-facts.ts';
 import { majorityVerdict } from './majority-verdict.ts';
 import { majorityText } from './majority-words.ts';
@@ -25,7 +25,7 @@ const PARTS: Readonly<Record<MajorityPart, () => string>> = {
   'at-risk': () => t('the Region that is closest to losing its majority'),
 };
 
-export const MAJORITY: Figure<MajorityFacts> = {
+export const MAJORITY: FigureDef<MajorityFacts> = {
   title: () => t('Majority'),
   parts: PARTS,
   marks: {

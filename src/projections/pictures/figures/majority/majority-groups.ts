@@ -4,20 +4,20 @@
 import type { JournalRecord } from '../../../../sim/record.ts';
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../../../tikv/ids.ts';
-import { leaderOf, replicasOf } from '../../../topics/cluster/questions.ts';
+import { leaderOf, replicasOf } from '../../../topics/cluster/selectors.ts';
 import { mapRegions, regionAt } from '../../../topics/cluster/region-map.ts';
 import type { LogEntry } from '../../../state/raft.ts';
 import type { World } from '../../../state/world.ts';
 import type { FigureRun } from '../kit/run.ts';
 
-export interface Put {
+export interface LoggedPut {
   readonly index: number;
   readonly term: number;
   readonly key: Bytes;
   readonly value: Bytes;
 }
 
-export interface Saved extends Put {
+export interface SavedGroup extends LoggedPut {
   /** The stores that had the write on disk at the instant of its commit. */
   readonly stores: readonly NodeId[];
   /** The time from the proposal to the commit. */
@@ -26,7 +26,7 @@ export interface Saved extends Put {
   readonly place: number;
 }
 
-export interface Elected {
+export interface ElectingGroup {
   readonly leader: NodeId;
   /** The leader itself, and the stores whose votes it had received when it won. */
   readonly stores: readonly NodeId[];
@@ -34,7 +34,7 @@ export interface Elected {
 }
 
 /** Ignores writes to keys that a split has since moved to another Region, although they remain in the log. */
-export function lastPut(world: World, region: RegionId, isCommitted: boolean): Put | null {
+export function lastPut(world: World, region: RegionId, isCommitted: boolean): LoggedPut | null {
   const regions = mapRegions(world);
   const isOwn = ({ content }: LogEntry): boolean =>
     content.type === 'put' && regionAt(regions, content.key) === region;
@@ -51,7 +51,11 @@ export function lastPut(world: World, region: RegionId, isCommitted: boolean): P
 }
 
 /** Returns null if the records no longer go back as far as the write. */
-export function savedOf({ records }: FigureRun, region: RegionId, put: Put): Saved | null {
+export function savedOf(
+  { records }: FigureRun,
+  region: RegionId,
+  put: LoggedPut,
+): SavedGroup | null {
   const from = records.findLastIndex(
     ({ event }) =>
       event.type === 'raftstore/proposed' &&
@@ -79,7 +83,7 @@ export function savedOf({ records }: FigureRun, region: RegionId, put: Put): Sav
 }
 
 /** Returns null while the Region has no leader. */
-export function electedOf({ world, records }: FigureRun, region: RegionId): Elected | null {
+export function electedOf({ world, records }: FigureRun, region: RegionId): ElectingGroup | null {
   const leader = leaderOf(world, region);
   if (leader === null) return null;
   const isOwn = ({ id, event }: JournalRecord, type: string): boolean =>

@@ -17,7 +17,7 @@ export interface Outline {
 }
 
 /** A group can be drawn accurately only if each of its stores has a card. */
-const isWhole = ({ cards }: MajorityFacts, stores: readonly NodeId[]): boolean =>
+const hasAllCards = ({ cards }: MajorityFacts, stores: readonly NodeId[]): boolean =>
   stores.length > 0 && stores.every((store) => cards.some((card) => card.store === store));
 
 function savedOutline(facts: MajorityFacts): Outline[] {
@@ -112,7 +112,7 @@ function listOutlines(facts: MajorityFacts): Outline[] {
 export const outlinesOf = (facts: MajorityFacts): Outline[] =>
   [savedOutline, electedOutline, voterOutlines, listOutlines]
     .flatMap((outlines) => outlines(facts))
-    .filter(({ stores }) => isWhole(facts, stores));
+    .filter(({ stores }) => hasAllCards(facts, stores));
 
 /** The stores that carry the last write into the new term, if both groups have an outline. */
 export function overlapOf(facts: MajorityFacts): readonly NodeId[] | null {

@@ -3,14 +3,14 @@
 import { rich, t } from '../../../../language/translate.ts';
 import { capital, counted, nodeName, nodeNames, shown } from '../../../state/format.ts';
 import { verdict, type FigureVerdict, type Hue } from '../kit/figure.ts';
-import type { Count } from './majority-count.ts';
-import { shows, type MajorityFacts, type Request } from './majority-facts.ts';
+import type { VoterCount } from './majority-count.ts';
+import { shows, type MajorityFacts, type LatestRequest } from './majority-facts.ts';
 import { outlinesOf, overlapOf } from './majority-outlines.ts';
 
-const judged = (state: string, judgment: string, hue: Hue): FigureVerdict =>
+const verdictWith = (state: string, judgment: string, hue: Hue): FigureVerdict =>
   verdict(rich('{state} <strong>{judgment}</strong>', { state, judgment }), hue);
 
-function upClause({ working, voters, isTorn }: Count): string {
+function upClause({ working, voters, isTorn }: VoterCount): string {
   const all = counted(voters.length);
   if (working === voters.length)
     return t(
@@ -23,7 +23,7 @@ function upClause({ working, voters, isTorn }: Count): string {
   );
 }
 
-function upSentence(count: Count, write: Request | null): string {
+function upSentence(count: VoterCount, write: LatestRequest | null): string {
   const up = upClause(count);
   if (write === null) return t('{up}.', { up });
   return t(
@@ -42,16 +42,20 @@ function upSentence(count: Count, write: Request | null): string {
  * Says how many more stores may fail. `isOutlined` means that the figure already shows the size of a majority, so the
  * sentence need not repeat it.
  */
-function marginVerdict(count: Count, write: Request | null, isOutlined: boolean): FigureVerdict {
+function marginVerdict(
+  count: VoterCount,
+  write: LatestRequest | null,
+  isOutlined: boolean,
+): FigureVerdict {
   const { spare, sets, voters, working } = count;
   const up = upSentence(count, write);
   const isWhole = working === voters.length;
   if (sets.length > 1) {
     const both = t('A write needs both majorities.');
-    return judged(up, both, spare < 0 ? 'fault' : 'lock');
+    return verdictWith(up, both, spare < 0 ? 'fault' : 'lock');
   }
   if (spare < 0)
-    return judged(
+    return verdictWith(
       up,
       isOutlined
         ? t('Too few are left.')
@@ -62,22 +66,22 @@ function marginVerdict(count: Count, write: Request | null, isOutlined: boolean)
     const stops = t('{isWhole, select, true {Any} other {One more}} failure stops all writes.', {
       isWhole,
     });
-    return judged(up, stops, 'fault');
+    return verdictWith(up, stops, 'fault');
   }
   const may = t('{isWhole, select, true {{spare}} other {{spare} more}} may fail.', {
     isWhole,
     spare: capital(counted(spare)),
   });
-  return judged(up, may, 'commit');
+  return verdictWith(up, may, 'commit');
 }
 
 /**
  * Says whether the Region would survive the loss of any one zone. The sentence is hedged, because Loom knows a store's
  * zone only from its label, which can be wrong.
  */
-function zoneVerdict({ weakZone, voters }: Count): FigureVerdict {
+function zoneVerdict({ weakZone, voters }: VoterCount): FigureVerdict {
   if (weakZone === null)
-    return judged(
+    return verdictWith(
       t('No zone holds a majority, if the labels are true.'),
       t('Any one zone may fail.'),
       'commit',
@@ -87,7 +91,7 @@ function zoneVerdict({ weakZone, voters }: Count): FigureVerdict {
     inside: counted(weakZone.voters),
     all: counted(voters.length),
   });
-  return judged(share, t('Losing it stops all writes.'), 'fault');
+  return verdictWith(share, t('Losing it stops all writes.'), 'fault');
 }
 
 export function majorityVerdict(facts: MajorityFacts): FigureVerdict {
@@ -96,30 +100,31 @@ export function majorityVerdict(facts: MajorityFacts): FigureVerdict {
     return verdict(rich('No store has a replica yet.'));
   const write = request?.type === 'put' && request.isFresh ? request : null;
   if (facts.isChangeBlocked)
-    return judged(
+    return verdictWith(
       upSentence(count, null),
       t('Changing the members needs a majority too.'),
       'fault',
     );
   if (overlapOf(facts)?.length === 0)
-    return judged(
+    return verdictWith(
       t('No store is in both groups.'),
       t('The new leader can lack the write.'),
       'fault',
     );
   if (leaders.length > 1) {
     const rivals = t('{stores} each act as the leader.', { stores: nodeNames(leaders.toSorted()) });
-    return judged(rivals, t('A Region should have only one.'), 'fault');
+    return verdictWith(rivals, t('A Region should have only one.'), 'fault');
   }
   if (write === null && shows(facts, 'lists') && lists.length > 1) {
     const many = t('There are {lists} lists of voters.', { lists: counted(lists.length) });
-    return judged(many, t('Each store goes by its own.'), 'lock');
+    return verdictWith(many, t('Each store goes by its own.'), 'lock');
   }
   const isLabeled = cards.every(
     ({ store, zone }) => zone !== null || !count.voters.includes(store),
   );
-  const isCalm = write === null && count.working === count.voters.length && count.sets.length === 1;
-  return shows(facts, 'zones') && isLabeled && isCalm
+  const isHealthy =
+    write === null && count.working === count.voters.length && count.sets.length === 1;
+  return shows(facts, 'zones') && isLabeled && isHealthy
     ? zoneVerdict(count)
     : marginVerdict(
         count,

@@ -1,16 +1,16 @@
 // Produces the text on the Majority figure's cards, and the figure's description for screen readers.
 
 import { paragraph, t } from '../../../../language/translate.ts';
-import { standingWord } from '../../../topics/raft/replica-words.ts';
+import { roleLabel } from '../../../topics/raft/replica-words.ts';
 import { nodeName, nodeNames, series, shown } from '../../../state/format.ts';
 import type { Hue } from '../kit/figure.ts';
 import type { StoreCard } from './majority-cards.ts';
 import { exchangeSentence } from './majority-exchange.ts';
-import { shows, type MajorityFacts, type Request } from './majority-facts.ts';
+import { shows, type MajorityFacts, type LatestRequest } from './majority-facts.ts';
 import { outlinesOf, overlapOf } from './majority-outlines.ts';
 
 /** A colored line of text. */
-export interface Remark {
+export interface CardRemark {
   readonly text: string;
   readonly hue: Hue;
 }
@@ -20,11 +20,11 @@ export function statusWord(facts: MajorityFacts, { standing }: StoreCard): strin
   if (standing === 'destroyed') return t('lost');
   if (standing === 'tombstone' && shows(facts, 'tombstones')) return t('tombstone');
   if (standing === 'tombstone' || standing === 'vacant') return t('no replica');
-  return standingWord(standing === 'pre-candidate' ? 'candidate' : standing);
+  return roleLabel(standing === 'pre-candidate' ? 'candidate' : standing);
 }
 
 /** Returns a store's most serious problem, apart from its status. */
-export function remarkOf(facts: MajorityFacts, card: StoreCard): Remark | null {
+export function remarkOf(facts: MajorityFacts, card: StoreCard): CardRemark | null {
   const { isCutOff, cannotReach, reaches, check, copy, atPd } = card;
   if (isCutOff) return { text: t('cut off'), hue: 'fault' };
   if (shows(facts, 'pd') && (atPd === 'Disconnected' || atPd === 'Down'))
@@ -57,14 +57,14 @@ export function detailsOf(facts: MajorityFacts, { zone, delay, peer, check }: St
 }
 
 /** Returns the text to show in place of the data when a store has none. */
-export function absenceOf(facts: MajorityFacts, { standing }: StoreCard): string | null {
+export function placeholderText(facts: MajorityFacts, { standing }: StoreCard): string | null {
   if (standing === 'destroyed') return t('Its keys are gone.');
   if (standing === 'tombstone' && shows(facts, 'tombstones')) return t('Its replica was deleted.');
   if (standing === 'empty') return t('no data yet');
   return null;
 }
 
-export function requestRemark({ type, status, ...request }: Request): Remark {
+export function requestRemark({ type, status, ...request }: LatestRequest): CardRemark {
   const key = shown(request.key);
   const value = request.value === null ? t('nothing') : shown(request.value);
   const hue = status === 'ok' ? 'commit' : status === 'failed' ? 'fault' : 'lock';
@@ -81,7 +81,7 @@ export function requestRemark({ type, status, ...request }: Request): Remark {
   return { text, hue };
 }
 
-export function moveRemark({ move }: MajorityFacts): Remark {
+export function moveRemark({ move }: MajorityFacts): CardRemark {
   if (move === null) return { text: t('Moves no replica'), hue: 'cloth' };
   const from = nodeName(move.from ?? '');
   const to = nodeName(move.to ?? '');
@@ -92,7 +92,7 @@ export function moveRemark({ move }: MajorityFacts): Remark {
 }
 
 /** The heading says which Region this is, and what the numbers on the cards mean. */
-export function headingOf(facts: MajorityFacts): { title: string; about: string } | null {
+export function majorityHeading(facts: MajorityFacts): { title: string; about: string } | null {
   const { region, regions } = facts;
   const title = t('Region {region}', { region });
   if (facts.count === null) return null;
@@ -138,9 +138,10 @@ const stacksText = (facts: MajorityFacts): string =>
 
 export function majorityText(facts: MajorityFacts, isSecret: boolean): string[] {
   const { request, exchange } = facts;
-  const heading = headingOf(facts);
+  const heading = majorityHeading(facts);
   const both = isSecret ? [] : (overlapOf(facts) ?? []);
-  const said = (who: string, { text }: Remark): string => t('{who}: {what}.', { who, what: text });
+  const said = (who: string, { text }: CardRemark): string =>
+    t('{who}: {what}.', { who, what: text });
   return [
     heading && t('The figure shows {region}.', { region: heading.title }),
     ...facts.cards.map((card) => cardSentence(facts, card)),

@@ -8,8 +8,8 @@ import { outlinesOf } from './majority-outlines.ts';
 import { isDrawnFrom } from '../kit/run.ts';
 import { foldRecord } from '../../../fold/fold.ts';
 import { newWorld } from '../../../state/world.ts';
-import type { Try } from '../../../../scenes/scene-format.ts';
-import type { Move } from '../../../../scenes/scene-try.ts';
+import type { StepTry } from '../../../../scenes/scene-format.ts';
+import type { HandleMove } from '../../../../scenes/scene-try.ts';
 import { memoryHosts } from '../../../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
 import { replay } from '../../../../sim/replay.ts';
@@ -99,7 +99,7 @@ function check(facts: MajorityFacts, journal: readonly JournalRecord[], where: s
 }
 
 /** Every position by itself, then each handle after one store has died, and each store off and on again. */
-function positions({ handles }: Try): Move[][] {
+function positions({ handles }: StepTry): HandleMove[][] {
   const moves = handles.flatMap(({ name, values }) => values.map((value) => ({ name, value })));
   const kills = moves.filter(({ value }) => value === 'kill');
   const second = kills.slice(1, 2);

@@ -5,12 +5,12 @@ import type { LoomEvent } from '../../../../sim/record.ts';
 import type { Micros, NodeId, RegionId } from '../../../../tikv/ids.ts';
 import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
 import { regionHolds, type Region } from '../../../../tikv/raftstore/region.ts';
-import { termSpans } from '../../../topics/cluster/questions.ts';
+import { termSpans } from '../../../topics/cluster/selectors.ts';
 import { orderedMap } from '../../../topics/pd/ordered-map.ts';
 import { shown } from '../../../state/format.ts';
-import type { FigureAsk } from '../kit/figure.ts';
+import type { FigureOptions } from '../kit/figure.ts';
 import type { FigureRun } from '../kit/run.ts';
-import type { Focus } from './merge-subject.ts';
+import type { MergeFocus } from './merge-subject.ts';
 
 export interface KeyRow {
   /** Null in a row that only counts keys. */
@@ -21,12 +21,12 @@ export interface KeyRow {
 }
 
 /** The event that began an epoch. After a split, `split` is the part that keeps the Region's id, and `born` is the new part. */
-export type Origin = 'earlier' | 'split' | 'born' | 'frozen' | 'thawed' | 'merged';
+export type EpochOrigin = 'earlier' | 'split' | 'born' | 'frozen' | 'thawed' | 'merged';
 
 export interface RegionBox {
   readonly region: RegionId;
   readonly epoch: number;
-  readonly origin: Origin;
+  readonly origin: EpochOrigin;
   readonly bounds: Pick<Region, 'startKey' | 'endKey'>;
   /** The indexes of the box's first and last rows. */
   readonly first: number;
@@ -38,15 +38,15 @@ export interface RegionBox {
   readonly leader: NodeId | null;
 }
 
-interface Life {
+interface EpochSpan {
   readonly region: Region;
-  readonly origin: Origin;
+  readonly origin: EpochOrigin;
   readonly from: Micros;
   readonly to: Micros | null;
 }
 
 /** A cluster with up to this many ranges is drawn in full. */
-const FEW = 3;
+const FEW_RANGES = 3;
 const RANGES_MAX = 5;
 const ROWS_MAX = 7;
 
@@ -55,7 +55,7 @@ const earlier = (region: Region): Region => ({
   epoch: { ...region.epoch, version: region.epoch.version - 1 },
 });
 
-function changeOf(event: LoomEvent): { ends: Region[]; begins: [Region, Origin][] } | null {
+function changeOf(event: LoomEvent): { ends: Region[]; begins: [Region, EpochOrigin][] } | null {
   switch (event.type) {
     case 'raftstore/region-split':
       return {
@@ -74,40 +74,40 @@ function changeOf(event: LoomEvent): { ends: Region[]; begins: [Region, Origin][
 }
 
 /** An epoch lasts from when any store first applies its start until any store first applies its end. */
-function livesOf({ world, records }: FigureRun): Life[] {
-  const lives = new Map<string, Life>();
+function epochSpansOf({ world, records }: FigureRun): EpochSpan[] {
+  const spans = new Map<string, EpochSpan>();
   const nameOf = ({ id, epoch }: Region): string => `${id}/${epoch.version}`;
-  const lifeOf = (region: Region): Life =>
-    lives.get(nameOf(region)) ?? { region, origin: 'earlier', from: 0, to: null };
+  const spanOf = (region: Region): EpochSpan =>
+    spans.get(nameOf(region)) ?? { region, origin: 'earlier', from: 0, to: null };
   for (const { at, event } of records) {
     const change = changeOf(event);
     if (change === null) continue;
     for (const region of change.ends)
-      lives.set(nameOf(region), { ...lifeOf(region), to: lifeOf(region).to ?? at });
+      spans.set(nameOf(region), { ...spanOf(region), to: spanOf(region).to ?? at });
     for (const [region, origin] of change.begins)
-      if (!lives.has(nameOf(region)))
-        lives.set(nameOf(region), { region, origin, from: at, to: null });
+      if (!spans.has(nameOf(region)))
+        spans.set(nameOf(region), { region, origin, from: at, to: null });
   }
-  const current = Object.values(world.regions).map(({ region }) => lifeOf(region));
-  return [...[...lives.values()].filter(({ to }) => to !== null), ...current.filter(isOpen)];
+  const current = Object.values(world.regions).map(({ region }) => spanOf(region));
+  return [...[...spans.values()].filter(({ to }) => to !== null), ...current.filter(isOpen)];
 }
 
-const isOpen = ({ to }: Life): boolean => to === null;
+const isOpen = ({ to }: EpochSpan): boolean => to === null;
 
 interface Window {
   readonly from: Micros;
   readonly until: Micros;
-  readonly range: Focus['range'] | null;
+  readonly range: MergeFocus['range'] | null;
 }
 
 /** Returns the start and end keys of the ranges to draw. */
-function rangesOf(lives: readonly Life[], range: Window['range'], { region }: FigureAsk) {
-  const all = [...new Set(lives.map((life) => life.region.startKey))].toSorted();
-  const near = all.indexOf(lives.find((life) => life.region.id === region)?.region.startKey ?? '');
-  const first = Math.max(0, Math.min(near - 1, all.length - FEW));
+function rangesOf(spans: readonly EpochSpan[], range: Window['range'], { region }: FigureOptions) {
+  const all = [...new Set(spans.map((span) => span.region.startKey))].toSorted();
+  const near = all.indexOf(spans.find((span) => span.region.id === region)?.region.startKey ?? '');
+  const first = Math.max(0, Math.min(near - 1, all.length - FEW_RANGES));
   const starts =
-    range === null || all.length <= FEW
-      ? all.slice(first, first + FEW)
+    range === null || all.length <= FEW_RANGES
+      ? all.slice(first, first + FEW_RANGES)
       : all.filter((start) => regionHolds(range, start)).slice(0, RANGES_MAX);
   return starts.map((startKey) => ({ startKey, endKey: all[all.indexOf(startKey) + 1] ?? '' }));
 }
@@ -133,12 +133,17 @@ function rowsOf(keys: readonly Bytes[], share: number, used: readonly Bytes[]): 
   return [...named, ...rest].map((row, i) => ({ ...row, isFirst: i === 0 }));
 }
 
-export function groundOf(run: FigureRun, ask: FigureAsk, window: Window, used: readonly Bytes[]) {
+export function rowsAndBoxesOf(
+  run: FigureRun,
+  ask: FigureOptions,
+  window: Window,
+  used: readonly Bytes[],
+) {
   const { world, now } = run;
-  const lives = livesOf(run).filter(
+  const spans = epochSpansOf(run).filter(
     ({ from, to }) => from <= window.until && (to ?? Infinity) > window.from,
   );
-  const ranges = rangesOf(lives, window.range, ask);
+  const ranges = rangesOf(spans, window.range, ask);
   const near = orderedMap(world).regions.filter(({ id }) => {
     const region = world.regions[id]?.region;
     return (
@@ -158,7 +163,7 @@ export function groundOf(run: FigureRun, ask: FigureAsk, window: Window, used: r
   const rows = ranges.flatMap(({ startKey }, i) =>
     rowsOf(keys[i] ?? [], shares[i] ?? 1, used).map((row) => ({ row, startKey })),
   );
-  const boxes = lives.flatMap(({ region, origin, from, to }): RegionBox[] => {
+  const boxes = spans.flatMap(({ region, origin, from, to }): RegionBox[] => {
     const isOwn = ({ startKey }: { startKey: Bytes }) => regionHolds(region, startKey);
     const led = termSpans(world, region.id).findLast(
       ({ leaderFrom, leaderTo }) =>

@@ -8,14 +8,14 @@ import type { Operation } from '../../../state/clients.ts';
 import type { World } from '../../../state/world.ts';
 import type { FigureRun } from '../kit/run.ts';
 
-export interface Attempt {
+export interface RequestAttempt {
   readonly at: Micros;
   readonly store: NodeId;
   readonly region: RegionId;
   readonly answer: 'accepted' | RegionError['type'];
 }
 
-export interface Errand {
+export interface MergeOp {
   readonly op: number;
   readonly client: NodeId;
   readonly request: ClientRequest;
@@ -25,7 +25,7 @@ export interface Errand {
   readonly outcome: ClientOutcome | null;
   /** The times at which a transaction began locking its keys and began committing. */
   readonly stages: readonly { readonly stage: 'locking' | 'committing'; readonly at: Micros }[];
-  readonly attempts: readonly Attempt[];
+  readonly attempts: readonly RequestAttempt[];
 }
 
 const CLIENTS_MAX = 2;
@@ -50,13 +50,13 @@ export const operationsIn = (world: World, from: Micros, until: Micros): Operati
     )
     .toSorted((a, b) => a.op - b.op);
 
-export function keysOf(request: ClientRequest): Bytes[] {
+export function requestedKeys(request: ClientRequest): Bytes[] {
   if (request.type === 'move') return [request.from, request.to];
   return 'key' in request ? [request.key] : [];
 }
 
 /** A lane has room for one operation at a time, so those that overlap an earlier one are left out. */
-function chosen(operations: readonly Operation[]): Operation[] {
+function fitIntoLanes(operations: readonly Operation[]): Operation[] {
   const lanes = new Map<NodeId, Operation[]>();
   for (const operation of operations) {
     const lane = lanes.get(operation.client) ?? [];
@@ -68,22 +68,22 @@ function chosen(operations: readonly Operation[]): Operation[] {
   return operations.filter((operation) => lanes.get(operation.client)?.includes(operation));
 }
 
-export function errandsOf(
+export function mergeOperationsOf(
   { records }: FigureRun,
   operations: readonly Operation[],
   regions: ReadonlySet<RegionId>,
-): Errand[] {
+): MergeOp[] {
   const near = operations.filter(
     ({ region, tries = [] }) =>
       region === null || regions.has(region) || tries.some((each) => regions.has(each.region)),
   );
-  return chosen(near).map(({ op, client, request, startedAt, endedAt, outcome, calls }) => {
+  return fitIntoLanes(near).map(({ op, client, request, startedAt, endedAt, outcome, calls }) => {
     const isRead = READS.has(request.type);
     const others = new Set(
       operations.flatMap((each) => (each.op !== op && each.client === client ? each.calls : [])),
     );
-    const stages: Errand['stages'][number][] = [];
-    const attempts: Attempt[] = [];
+    const stages: MergeOp['stages'][number][] = [];
+    const attempts: RequestAttempt[] = [];
     for (const { at, id, event } of records) {
       if (at < startedAt) continue;
       if (at > (endedAt ?? at)) break;

@@ -4,13 +4,19 @@ import type { Micros } from '../../../../tikv/ids.ts';
 import { shown } from '../../../state/format.ts';
 import type { World } from '../../../state/world.ts';
 import { locksIn } from '../../../topics/transactions/transaction.ts';
-import type { FigureAsk } from '../kit/figure.ts';
+import type { FigureOptions } from '../kit/figure.ts';
 import type { FigureRun } from '../kit/run.ts';
-import { groundOf, type KeyRow, type RegionBox } from './merge-boxes.ts';
-import { errandsOf, keysOf, operationsIn, type Attempt, type Errand } from './merge-clients.ts';
-import { AFTERMATH, focusOf, splitAsks, type Focus } from './merge-subject.ts';
+import { rowsAndBoxesOf, type KeyRow, type RegionBox } from './merge-boxes.ts';
+import {
+  mergeOperationsOf,
+  requestedKeys,
+  operationsIn,
+  type RequestAttempt,
+  type MergeOp,
+} from './merge-clients.ts';
+import { AFTERMATH, focusOf, requestedSplits, type MergeFocus } from './merge-subject.ts';
 
-export interface KeyLock {
+export interface LockInterval {
   readonly key: string;
   readonly from: Micros;
   readonly to: Micros | null;
@@ -18,7 +24,7 @@ export interface KeyLock {
 
 export interface MergeFacts {
   /** Null before any merge or split. The figure then shows only the present. */
-  readonly subject: Focus['subject'] | null;
+  readonly subject: MergeFocus['subject'] | null;
   /** The origin from which times are measured. */
   readonly from: Micros;
   /** The current time, or the time of the last event if nothing is in progress. */
@@ -26,23 +32,23 @@ export interface MergeFacts {
   readonly isUnderWay: boolean;
   readonly rows: readonly KeyRow[];
   readonly boxes: readonly RegionBox[];
-  readonly errands: readonly Errand[];
-  readonly locks: readonly KeyLock[];
+  readonly errands: readonly MergeOp[];
+  readonly locks: readonly LockInterval[];
   /** The time at which the displayed split was requested. */
   readonly splitAskedAt: Micros | null;
   /** A request that the source accepted while frozen or after the merge. Only a broken rule allows that. */
-  readonly breach: Attempt | null;
+  readonly breach: RequestAttempt | null;
   readonly show: readonly string[];
 }
 
 /** A split is drawn from the start of the operation that it interrupts. */
-function startOf(world: World, { subject, at }: Focus): Micros {
+function startOf(world: World, { subject, at }: MergeFocus): Micros {
   if (subject.kind === 'merge') return at;
   const starts = operationsIn(world, at, at).map(({ startedAt }) => startedAt);
   return Math.max(at - AFTERMATH, Math.min(at, ...starts));
 }
 
-function locksOf(world: World, rows: readonly KeyRow[], from: Micros, to: Micros): KeyLock[] {
+function locksOf(world: World, rows: readonly KeyRow[], from: Micros, to: Micros): LockInterval[] {
   return world.transactions.list.flatMap(({ keys }) =>
     keys
       .filter(({ key }) => rows.some((row) => row.key === shown(key)))
@@ -58,31 +64,39 @@ function locksOf(world: World, rows: readonly KeyRow[], from: Micros, to: Micros
   );
 }
 
-function breachOf(subject: MergeFacts['subject'], errands: readonly Errand[]): Attempt | null {
+function violationOf(
+  subject: MergeFacts['subject'],
+  shownOps: readonly MergeOp[],
+): RequestAttempt | null {
   if (subject?.kind !== 'merge') return null;
   const { source, frozenAt, state, endedAt } = subject;
   const thawedAt = state === 'rolled-back' ? endedAt : null;
-  const isBreach = ({ at, region, answer }: Attempt): boolean =>
+  const isViolation = ({ at, region, answer }: RequestAttempt): boolean =>
     answer === 'accepted' &&
     region === source &&
     at > (frozenAt ?? Infinity) &&
     at < (thawedAt ?? Infinity);
-  return errands.flatMap(({ attempts }) => attempts).findLast(isBreach) ?? null;
+  return shownOps.flatMap(({ attempts }) => attempts).findLast(isViolation) ?? null;
 }
 
-export function mergeFacts(run: FigureRun, ask: FigureAsk): MergeFacts {
+export function mergeFacts(run: FigureRun, ask: FigureOptions): MergeFacts {
   const { world, records, now } = run;
-  const asks = splitAsks(records);
+  const asks = requestedSplits(records);
   const focus = focusOf(run, asks.at(-1));
   const subject = focus?.subject ?? null;
   const from = focus === null ? now : startOf(world, focus);
   const until = Math.min(now, (subject?.endedAt ?? now) + AFTERMATH);
   const operations = focus === null ? [] : operationsIn(world, from, until);
-  const used = operations.flatMap(({ request }) => keysOf(request));
-  const { rows, boxes } = groundOf(run, ask, { from, until, range: focus?.range ?? null }, used);
+  const used = operations.flatMap(({ request }) => requestedKeys(request));
+  const { rows, boxes } = rowsAndBoxesOf(
+    run,
+    ask,
+    { from, until, range: focus?.range ?? null },
+    used,
+  );
   const regions = new Set(boxes.map(({ region }) => region));
-  const errands = errandsOf(run, operations, regions);
-  const ends = [...(subject === null ? [] : [subject.endedAt]), ...errands.map(({ to }) => to)];
+  const shownOps = mergeOperationsOf(run, operations, regions);
+  const ends = [...(subject === null ? [] : [subject.endedAt]), ...shownOps.map(({ to }) => to)];
   const isUnderWay = ends.includes(null);
   const keptUntil = subject?.kind === 'merge' && ask.show.includes('lease') && subject.lease?.until;
   const to = Math.max(
@@ -100,10 +114,10 @@ export function mergeFacts(run: FigureRun, ask: FigureAsk): MergeFacts {
     isUnderWay,
     rows,
     boxes,
-    errands,
+    errands: shownOps,
     locks: subject === null ? [] : locksOf(world, rows, from, to),
     splitAskedAt: hasSplit ? (asked?.at ?? null) : null,
-    breach: breachOf(subject, errands),
+    breach: violationOf(subject, shownOps),
     show: ask.show,
   };
 }

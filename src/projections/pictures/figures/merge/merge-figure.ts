@@ -1,11 +1,11 @@
 // Defines the Merge figure, which shows which Region serves each key over time during a merge or a split.
 
 import { t } from '../../../../language/translate.ts';
-import type { Figure } from '../kit/figure.ts';
+import type { FigureDef } from '../kit/figure.ts';
 import { mergeFacts, type MergeFacts } from './merge-facts.ts';
-import { textOf, verdictOn } from './merge-sentences.ts';
+import { mergeText, mergeFigureVerdict } from './merge-sentences.ts';
 
-export const MERGE: Figure<MergeFacts> = {
+export const MERGE: FigureDef<MergeFacts> = {
   title: () => t('Who serves each key?'),
   parts: {
     epochs: () => t('The target’s epoch, even before a split changes it'),
@@ -31,7 +31,7 @@ export const MERGE: Figure<MergeFacts> = {
   },
   handleUnits: { split: 'ms', start: 'ms' },
   facts: mergeFacts,
-  verdict: verdictOn,
-  text: textOf,
+  verdict: mergeFigureVerdict,
+  text: mergeText,
   hues: ({ locks }) => Object.fromEntries(locks.map(({ key }) => [`lock:${key}`, 'lock'])),
 };

@@ -5,7 +5,7 @@ import { requestWords } from '../../../topics/clients/request-words.ts';
 import { duration, listed, nodeName, nodeNames, shown } from '../../../state/format.ts';
 import { verdict, type FigureVerdict } from '../kit/figure.ts';
 import type { RegionBox } from './merge-boxes.ts';
-import type { Errand } from './merge-clients.ts';
+import type { MergeOp } from './merge-clients.ts';
 import type { MergeFacts } from './merge-facts.ts';
 import type { MergeSubject, SplitSubject } from './merge-subject.ts';
 
@@ -64,13 +64,13 @@ const splitVerdict = ({ region, key }: SplitSubject): FigureVerdict =>
     ? verdict(rich('Region {region} is about to split.', { region }))
     : verdict(rich('Region {region} has split at {key}.', { region, key }));
 
-const rejectionsOf = ({ attempts }: Errand): number =>
+const rejectionsOf = ({ attempts }: MergeOp): number =>
   attempts.filter(({ answer }) => answer !== 'accepted').length;
 
-function errandVerdict(errand: Errand): FigureVerdict {
-  const { client, outcome, request } = errand;
+function operationVerdict(operation: MergeOp): FigureVerdict {
+  const { client, outcome, request } = operation;
   if (outcome === null)
-    return errand.to === null
+    return operation.to === null
       ? verdict(rich('{client} <strong>is waiting</strong>.', { client }), 'lock')
       : verdict(rich('{client} <strong>lost power</strong>.', { client }), 'fault');
   if (outcome.status === 'failed')
@@ -90,12 +90,12 @@ function errandVerdict(errand: Errand): FigureVerdict {
       }),
       'commit',
     );
-  if (errand.isRead)
+  if (operation.isRead)
     return verdict(rich('{client} <strong>got its answer</strong>.', { client }), 'commit');
   return verdict(
     rich(
       '{count, plural, =0 {{client}’s write is <strong>saved</strong> without a rejection.} one {{client}’s write is <strong>saved</strong> after # rejection.} other {{client}’s write is <strong>saved</strong> after # rejections.}}',
-      { client, count: rejectionsOf(errand) },
+      { client, count: rejectionsOf(operation) },
     ),
     'commit',
   );
@@ -105,19 +105,25 @@ function errandVerdict(errand: Errand): FigureVerdict {
  * Returns the second sentence of the figure's summary, which normally describes the last client operation. If a split
  * was refused, the sentence reports that instead, because nothing in the drawing shows the refusal.
  */
-function sequelOf(
+function secondSentence(
   subject: MergeSubject | SplitSubject,
-  errand: Errand | undefined,
+  operation: MergeOp | undefined,
 ): FigureVerdict | null {
   if (subject.kind === 'merge' && subject.state === 'merged' && subject.hasRefusedSplit)
     return verdict(
       rich('It was in the log first, so <strong>the split was refused</strong>.'),
       'fault',
     );
-  return errand === undefined ? null : errandVerdict(errand);
+  return operation === undefined ? null : operationVerdict(operation);
 }
 
-export function verdictOn({ subject, errands, breach, boxes, show }: MergeFacts): FigureVerdict {
+export function mergeFigureVerdict({
+  subject,
+  errands,
+  breach,
+  boxes,
+  show,
+}: MergeFacts): FigureVerdict {
   if (subject === null)
     return boxes.length === 0
       ? verdict(rich('There is no Region yet.'))
@@ -142,7 +148,7 @@ export function verdictOn({ subject, errands, breach, boxes, show }: MergeFacts)
     subject.kind === 'merge'
       ? mergeVerdict(subject, show.includes('ballots'))
       : splitVerdict(subject);
-  const second = sequelOf(subject, errands.at(-1));
+  const second = secondSentence(subject, errands.at(-1));
   if (second === null) return first;
   const parts = rich('{before} {next}', { before: first.parts, next: second.parts });
   return verdict(parts, ...first.hues, ...second.hues);
@@ -168,10 +174,14 @@ function boxSentence({ rows, from: zero, subject }: MergeFacts, box: RegionBox):
     : t('From {from} to {to}: {state}', { from, to: duration(box.to - zero), state });
 }
 
-const errandSentence = (errand: Errand): string =>
+const operationSentence = (operation: MergeOp): string =>
   t(
     '{client} asks to {operation}{count, plural, =0 {} one {, and is rejected once} other {, and is rejected # times}}.',
-    { client: errand.client, operation: requestWords(errand.request), count: rejectionsOf(errand) },
+    {
+      client: operation.client,
+      operation: requestWords(operation.request),
+      count: rejectionsOf(operation),
+    },
   );
 
 function mergeSentences(subject: MergeSubject, zero: number, showsLease: boolean): string[] {
@@ -208,14 +218,14 @@ function mergeSentences(subject: MergeSubject, zero: number, showsLease: boolean
 export const showsLease = ({ show, breach }: MergeFacts, isSecret: boolean): boolean =>
   !isSecret && (show.includes('lease') || breach !== null);
 
-export function textOf(facts: MergeFacts, isSecret: boolean): string[] {
+export function mergeText(facts: MergeFacts, isSecret: boolean): string[] {
   const { subject, boxes, errands, from } = facts;
   return [
     ...(subject?.kind === 'merge'
       ? mergeSentences(subject, from, showsLease(facts, isSecret))
       : []),
     ...boxes.map((box) => boxSentence(facts, box)),
-    ...errands.map(errandSentence),
+    ...errands.map(operationSentence),
     ...facts.locks.map(({ key, to }) =>
       to === null ? t('{key} is locked.', { key }) : t('{key} was locked.', { key }),
     ),

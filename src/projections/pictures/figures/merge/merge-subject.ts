@@ -4,7 +4,7 @@ import type { JournalRecord } from '../../../../sim/record.ts';
 import type { Micros, NodeId, RegionId } from '../../../../tikv/ids.ts';
 import { spanning } from '../../../../tikv/raftstore/merge.ts';
 import type { Region } from '../../../../tikv/raftstore/region.ts';
-import { instantOn } from '../../../topics/cluster/questions.ts';
+import { instantOn } from '../../../topics/cluster/selectors.ts';
 import { mapped } from '../../../topics/cluster/region-map.ts';
 import { mergedOn } from '../../../topics/pd/merge.ts';
 import type { MergeMark } from '../../../state/timeline.ts';
@@ -40,13 +40,13 @@ export interface SplitSubject {
   readonly endedAt: Micros | null;
 }
 
-export interface Focus {
+export interface MergeFocus {
   readonly subject: MergeSubject | SplitSubject;
   readonly at: Micros;
   readonly range: Pick<Region, 'startKey' | 'endKey'>;
 }
 
-export interface SplitAsk {
+export interface RequestedSplit {
   readonly region: RegionId;
   readonly at: Micros;
 }
@@ -55,8 +55,8 @@ export interface SplitAsk {
 export const AFTERMATH: Micros = 2_000_000;
 
 /** A split ordered by PD is timed from that order, not from the leader's request for new ids. */
-export function splitAsks(records: readonly JournalRecord[]): SplitAsk[] {
-  const asks: SplitAsk[] = [];
+export function requestedSplits(records: readonly JournalRecord[]): RequestedSplit[] {
+  const asks: RequestedSplit[] = [];
   const ordered = new Set<RegionId>();
   for (const { at, event } of records)
     if (event.type === 'pd/operator-created' && event.operator.kinds.includes('split')) {
@@ -68,7 +68,7 @@ export function splitAsks(records: readonly JournalRecord[]): SplitAsk[] {
 }
 
 /** Returns null if no Region has begun to merge or split. */
-export function focusOf(run: FigureRun, ask: SplitAsk | undefined): Focus | null {
+export function focusOf(run: FigureRun, ask: RequestedSplit | undefined): MergeFocus | null {
   const { timeline, regions } = run.world;
   const merge = timeline.merges.at(-1);
   const mergeEnd = merge === undefined ? -Infinity : (merge.mergedAt ?? merge.endedAt ?? Infinity);
@@ -123,7 +123,7 @@ function subjectOf(run: FigureRun, mark: MergeMark): MergeSubject {
     stores: mapped(target)
       .stores.toSorted()
       .map((store) => ({ store, hasMerged: merged.includes(store) })),
-    lease: frozenAt === null ? null : keptLease(run, source.id, frozenAt),
+    lease: frozenAt === null ? null : survivingLease(run, source.id, frozenAt),
   };
 }
 
@@ -145,7 +145,7 @@ function proposalsIn({ records }: FigureRun, mark: MergeMark) {
 }
 
 /** A lease on the source that was valid at the freeze lasts until its store drops it or freezes too. */
-function keptLease({ world, records }: FigureRun, source: RegionId, frozenAt: Micros) {
+function survivingLease({ world, records }: FigureRun, source: RegionId, frozenAt: Micros) {
   let lease: MergeSubject['lease'] = null;
   for (const { at, id, event } of records) {
     const isOwn = 'region' in event && event.region === source;

@@ -4,24 +4,24 @@ import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import type { World } from '../../../state/world.ts';
 import { keysEnded, lockedKeys, txnOf } from '../../../topics/transactions/transaction.ts';
-import type { FigureAsk } from '../kit/figure.ts';
+import type { FigureOptions } from '../kit/figure.ts';
 import type { FigureRun } from '../kit/run.ts';
 import type { Pair } from '../../../state/txn-log.ts';
 import type { Anomaly } from '../../../topics/attempts/anomalies.ts';
 import { unitsOf } from '../../../topics/attempts/units.ts';
 import { verdictOf } from '../../../topics/attempts/verdict.ts';
-import type { Stage } from '../../../topics/attempts/attempt.ts';
-import { isDeadlocked, roundsOf, type RaceAttempt, type Round } from './rounds.ts';
+import type { AttemptStage } from '../../../topics/attempts/attempt.ts';
+import { isDeadlocked, roundsOf, type RaceAttempt, type AttemptRound } from './rounds.ts';
 
 /** The real status of a transaction whose client does not know it. `committed` means that some keys are still locked. */
-export type Fate = 'untouched' | 'locked' | 'undone' | 'committed' | 'finished';
+export type RaceTxnStatus = 'untouched' | 'locked' | 'undone' | 'committed' | 'finished';
 
 /** The subject of a verdict. Only a client can die or miss a response, so some verdicts need both names. */
-export type Subject = Pick<RaceAttempt, 'client' | 'actor'>;
+export type RaceSubject = Pick<RaceAttempt, 'client' | 'actor'>;
 
-export type Outcome =
+export type RoundOutcome =
   | { readonly kind: 'idle' | 'running' }
-  | ({ readonly kind: 'torn' | 'failed' | 'unanswered' } & Subject)
+  | ({ readonly kind: 'torn' | 'failed' | 'unanswered' } & RaceSubject)
   | {
       readonly kind: 'deadlock';
       readonly actor: string;
@@ -30,15 +30,15 @@ export type Outcome =
       readonly rival: string | null;
     }
   | { readonly kind: 'waiting'; readonly actor: string; readonly key: Bytes }
-  | ({ readonly kind: 'died' | 'unknown'; readonly fate: Fate } & Subject)
+  | ({ readonly kind: 'died' | 'unknown'; readonly outcome: RaceTxnStatus } & RaceSubject)
   | { readonly kind: 'wasted' | 'waited'; readonly actor: string; readonly time: Micros }
   | { readonly kind: 'read'; readonly actors: readonly string[]; readonly values: readonly Pair[] }
   | { readonly kind: 'anomaly'; readonly anomaly: Anomaly }
   | { readonly kind: 'holding'; readonly keys: readonly Bytes[] }
   | { readonly kind: 'committed'; readonly actors: readonly string[] };
 
-export interface RaceRound extends Round {
-  readonly outcome: Outcome;
+export interface RaceRound extends AttemptRound {
+  readonly outcome: RoundOutcome;
   /** Null if the round has no transactions, or has both kinds. */
   readonly way: 'optimistic' | 'pessimistic' | null;
   /** The attempt that committed last, once all have ended. */
@@ -51,21 +51,21 @@ export interface RaceFacts {
   readonly isTimed: boolean;
 }
 
-export function raceFacts(run: FigureRun, ask: FigureAsk): RaceFacts {
+export function raceFacts(run: FigureRun, ask: FigureOptions): RaceFacts {
   const rounds = roundsOf(run, ask).map((round) => ({
     ...round,
     outcome:
-      troubleOf(run.world, round) ??
+      problemOf(run.world, round) ??
       anomalyIn(run.world, round) ??
       costOf(round) ??
       resultOf(round),
-    way: wayOf(round),
+    way: modeOf(round),
     last: lastOf(round),
   }));
   return { rounds, isTimed: ask.show.includes('way') || ask.show.includes('compare') };
 }
 
-function anomalyIn(world: World, { attempts }: Round): Outcome | null {
+function anomalyIn(world: World, { attempts }: AttemptRound): RoundOutcome | null {
   const units = unitsOf(world);
   // The verdict is based on the keys' current values, so only the latest round has one.
   if (units.some(({ n }) => n > (attempts.at(-1)?.n ?? -1))) return null;
@@ -76,13 +76,13 @@ function anomalyIn(world: World, { attempts }: Round): Outcome | null {
   return isOwn ? { kind: 'anomaly', anomaly: verdict.anomaly } : null;
 }
 
-function wayOf({ attempts }: Round): RaceRound['way'] {
-  const ways = new Set(attempts.map(({ mode }) => mode.pessimistic === true));
-  if (ways.size !== 1) return null;
-  return ways.has(true) ? 'pessimistic' : 'optimistic';
+function modeOf({ attempts }: AttemptRound): RaceRound['way'] {
+  const modes = new Set(attempts.map(({ mode }) => mode.pessimistic === true));
+  if (modes.size !== 1) return null;
+  return modes.has(true) ? 'pessimistic' : 'optimistic';
 }
 
-function lastOf({ attempts }: Round): RaceRound['last'] {
+function lastOf({ attempts }: AttemptRound): RaceRound['last'] {
   if (attempts.some(({ end }) => end === null)) return null;
   const committed = attempts.flatMap(({ client, from, to, end }) =>
     end === 'committed' && to !== null ? [{ client, from, to }] : [],
@@ -90,7 +90,7 @@ function lastOf({ attempts }: Round): RaceRound['last'] {
   return committed.toSorted((a, b) => a.to - b.to).at(-1) ?? null;
 }
 
-function fateOf(world: World, { startTs }: RaceAttempt): Fate | 'torn' {
+function txnStatusOf(world: World, { startTs }: RaceAttempt): RaceTxnStatus | 'torn' {
   const txn = startTs === null ? null : txnOf(world, startTs);
   if (txn === null) return 'untouched';
   const isUndone = keysEnded(txn, 'rolled-back').length > 0;
@@ -101,9 +101,9 @@ function fateOf(world: World, { startTs }: RaceAttempt): Fate | 'torn' {
   return txn.keys.length > 0 ? 'undone' : 'untouched';
 }
 
-const isWaiting = ({ does, to }: Stage): boolean => does === 'wait' && to === null;
+const isWaiting = ({ does, to }: AttemptStage): boolean => does === 'wait' && to === null;
 
-function rivalOf({ stages, startTs }: RaceAttempt, { attempts, keys }: Round) {
+function rivalOf({ stages, startTs }: RaceAttempt, { attempts, keys }: AttemptRound) {
   const asked = stages.findLast(({ trouble }) => trouble === 'deadlock');
   if (asked === undefined) return null;
   const at = asked.to ?? Infinity;
@@ -118,10 +118,10 @@ function rivalOf({ stages, startTs }: RaceAttempt, { attempts, keys }: Round) {
   return null;
 }
 
-function troubleOf(world: World, round: Round): Outcome | null {
+function problemOf(world: World, round: AttemptRound): RoundOutcome | null {
   const { attempts, clients } = round;
-  const fates = attempts.map((attempt) => ({ ...attempt, fate: fateOf(world, attempt) }));
-  const torn = fates.findLast(({ fate }) => fate === 'torn');
+  const statuses = attempts.map((attempt) => ({ ...attempt, status: txnStatusOf(world, attempt) }));
+  const torn = statuses.findLast(({ status }) => status === 'torn');
   if (torn !== undefined) return { kind: 'torn', client: torn.client, actor: torn.actor };
   const refused = attempts.findLast(isDeadlocked);
   if (refused !== undefined)
@@ -131,26 +131,26 @@ function troubleOf(world: World, round: Round): Outcome | null {
       hasGivenUp: refused.isWasted,
       rival: rivalOf(refused, round),
     };
-  for (const { client, actor, stages, end, fate, isWasted, writes } of fates.toReversed()) {
+  for (const { client, actor, stages, end, status, isWasted, writes } of statuses.toReversed()) {
     const key = stages.find(isWaiting)?.keys[0];
     if (key !== undefined) return { kind: 'waiting', actor, key };
     if (end === null && stages.at(-1)?.trouble === 'silence')
       return { kind: 'unanswered', client, actor };
-    if (fate === 'torn') continue;
-    if (end === 'undetermined') return { kind: 'unknown', client, actor, fate };
+    if (status === 'torn') continue;
+    if (end === 'undetermined') return { kind: 'unknown', client, actor, outcome: status };
     const isDead = clients.some((lane) => lane.client === client && lane.diedAt !== null);
     if (end === 'died' || (isDead && end === 'committed' && writes.length > 0))
-      return { kind: 'died', client, actor, fate };
+      return { kind: 'died', client, actor, outcome: status };
     if (end === 'failed' && !isWasted) return { kind: 'failed', client, actor };
   }
   return null;
 }
 
 /** Returns a span's duration, measuring an open span to the end of the round. */
-export const lengthOf = (span: Pick<Stage, 'from' | 'to'>, round: Round): Micros =>
+export const durationIn = (span: Pick<AttemptStage, 'from' | 'to'>, round: AttemptRound): Micros =>
   (span.to ?? round.to) - span.from;
 
-function costOf(round: Round): Outcome | null {
+function costOf(round: AttemptRound): RoundOutcome | null {
   const wasted = round.attempts.filter(({ isWasted }) => isWasted);
   const waits = round.attempts.flatMap(({ actor, stages }) =>
     stages.filter(({ does }) => does === 'wait').map((stage) => ({ ...stage, actor })),
@@ -160,12 +160,12 @@ function costOf(round: Round): Outcome | null {
   if (actor === undefined) return null;
   const time = spans
     .filter((span) => span.actor === actor)
-    .reduce((sum, span) => sum + lengthOf(span, round), 0);
+    .reduce((sum, span) => sum + durationIn(span, round), 0);
   return { kind: wasted.length > 0 ? 'wasted' : 'waited', actor, time };
 }
 
 /** Whether the actor only ever waited for its first lock, in which case nobody could be waiting for it. */
-export const waitsWithoutLock = (actor: string, { attempts }: Round): boolean =>
+export const waitsWithoutLock = (actor: string, { attempts }: AttemptRound): boolean =>
   attempts
     .filter((attempt) => attempt.actor === actor)
     .flatMap(({ stages }) =>
@@ -180,7 +180,7 @@ const readBy = ({ stages }: RaceAttempt): Pair[] => [
 const actorsOf = (attempts: readonly RaceAttempt[]): string[] =>
   [...new Set(attempts.map(({ actor }) => actor))].toSorted();
 
-function resultOf({ attempts, keys }: Round): Outcome {
+function resultOf({ attempts, keys }: AttemptRound): RoundOutcome {
   if (attempts.length === 0) return { kind: 'idle' };
   const readers = attempts.filter((each) => each.writes.length === 0 && readBy(each).length > 0);
   const values = readers.map(readBy).at(-1);
@@ -197,7 +197,7 @@ function resultOf({ attempts, keys }: Round): Outcome {
 }
 
 /** Returns the values at the end of the round, or none while a key is locked, since a lock may hide a newer value. */
-export function finalValues({ keys }: Round): Pair[] {
+export function finalValues({ keys }: AttemptRound): Pair[] {
   if (keys.some(({ locks }) => locks.some(({ to }) => to === null))) return [];
   return keys.flatMap(({ key, values }) => values.slice(-1).map(({ value }): Pair => [key, value]));
 }

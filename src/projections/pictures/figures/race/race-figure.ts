@@ -2,12 +2,12 @@
 
 import { textOf } from '../../../../base/bytes.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Figure, Hue } from '../kit/figure.ts';
+import type { FigureDef, Hue } from '../kit/figure.ts';
 import { raceFacts, type RaceFacts } from './race-facts.ts';
 import { raceText } from './race-text.ts';
 import { raceVerdict } from './race-verdict.ts';
 
-export const RACE: Figure<RaceFacts> = {
+export const RACE: FigureDef<RaceFacts> = {
   title: () => t('Race'),
   parts: {
     keys: () => t('A lane for each key, even if only one client uses it'),

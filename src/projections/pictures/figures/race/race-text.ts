@@ -5,14 +5,14 @@ import type { Micros } from '../../../../tikv/ids.ts';
 import { seconds, shown } from '../../../state/format.ts';
 import type { RaceFacts, RaceRound } from './race-facts.ts';
 import type { ClientLane, KeyLane, RaceAttempt } from './rounds.ts';
-import { bufferWords, stageWords, stampWords, valueWords, wayWords } from './stage-words.ts';
+import { bufferWords, stageWords, stampWords, raceValueWords, modeHeading } from './stage-words.ts';
 
 type Clock = (at: Micros) => string;
 
 export const raceText = ({ rounds, isTimed }: RaceFacts, isSecret: boolean): string[] =>
   rounds.flatMap((round) => {
     const clock: Clock = (at) => seconds(Math.max(0, at - round.from));
-    const heading = isTimed && !isSecret && round.way !== null ? wayWords(round.way) : null;
+    const heading = isTimed && !isSecret && round.way !== null ? modeHeading(round.way) : null;
     return [
       ...(heading === null
         ? []
@@ -85,7 +85,7 @@ function keyText(lane: KeyLane, clock: Clock): string {
   }));
   const values = lane.values.map(({ at, value }) => ({
     at,
-    text: t('At {time}, {key} = {value}.', { time: clock(at), key, value: valueWords(value) }),
+    text: t('At {time}, {key} = {value}.', { time: clock(at), key, value: raceValueWords(value) }),
   }));
   const all = [...values, ...locks].toSorted((a, b) => a.at - b.at).map(({ text }) => text);
   return all.length === 0 ? t('Nothing has happened to {key}.', { key }) : paragraph(all);

@@ -9,15 +9,15 @@ import { verdict, type FigureVerdict } from '../kit/figure.ts';
 import {
   finalValues,
   waitsWithoutLock,
-  type Fate,
-  type Outcome,
+  type RaceTxnStatus,
+  type RoundOutcome,
   type RaceFacts,
   type RaceRound,
-  type Subject,
+  type RaceSubject,
 } from './race-facts.ts';
 import { pairsWords } from './stage-words.ts';
 
-const txnWords = ({ client, actor }: Subject): string =>
+const txnWords = ({ client, actor }: RaceSubject): string =>
   actor === client ? t('{client}’s transaction', { client }) : actor;
 
 export function raceVerdict({ rounds }: RaceFacts): FigureVerdict {
@@ -139,9 +139,9 @@ function roundVerdict(round: RaceRound): FigureVerdict {
         'lock',
       );
     case 'died':
-      return afterDeath(outcome, outcome.fate, now);
+      return afterDeath(outcome, outcome.outcome, now);
     case 'unknown':
-      return afterSilence(outcome.client, outcome.fate);
+      return afterSilence(outcome.client, outcome.outcome);
     case 'wasted':
       return verdict(
         rich('{client} <strong>throws away {time}</strong> of work. {now}', {
@@ -200,7 +200,7 @@ function afterDeadlock({
   actor: client,
   hasGivenUp,
   rival,
-}: Extract<Outcome, { kind: 'deadlock' }>): FigureVerdict {
+}: Extract<RoundOutcome, { kind: 'deadlock' }>): FigureVerdict {
   if (hasGivenUp)
     return verdict(
       rich('{client} has given up its locks, so <strong>the deadlock is over</strong>.', {
@@ -221,10 +221,10 @@ function afterDeadlock({
   );
 }
 
-function afterDeath(subject: Subject, fate: Fate, now: string): FigureVerdict {
+function afterDeath(subject: RaceSubject, status: RaceTxnStatus, now: string): FigureVerdict {
   const { client } = subject;
   const txn = txnWords(subject);
-  switch (fate) {
+  switch (status) {
     case 'untouched':
       return verdict(rich('{client} died before it locked anything. {now}', { client, now }));
     case 'locked':
@@ -250,8 +250,8 @@ function afterDeath(subject: Subject, fate: Fate, now: string): FigureVerdict {
   }
 }
 
-const afterSilence = (client: NodeId, fate: Fate): FigureVerdict =>
-  fate === 'committed' || fate === 'finished'
+const afterSilence = (client: NodeId, status: RaceTxnStatus): FigureVerdict =>
+  status === 'committed' || status === 'finished'
     ? verdict(
         rich(
           '{client} <strong>cannot know</strong> that its transaction <strong>is committed</strong>.',

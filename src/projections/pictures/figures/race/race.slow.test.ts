@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { isDrawnFrom } from '../kit/run.ts';
-import { finalValues, type Outcome } from './race-facts.ts';
+import { finalValues, type RoundOutcome } from './race-facts.ts';
 import { RACE } from './race-figure.ts';
 import { foldRecord } from '../../../fold/fold.ts';
 import { newWorld } from '../../../state/world.ts';
@@ -16,7 +16,7 @@ import {
   atEachMove,
   sceneOf,
   scenesWith,
-  type Shown,
+  type ShownFigure,
 } from '../../../../testing/harness/drivers/figure-runs.ts';
 import { everyNth } from '../../../../testing/harness/whole-matrix.ts';
 
@@ -39,21 +39,21 @@ function roundsIn(journal: readonly JournalRecord[]): JournalRecord[][] {
 }
 
 /** The most serious event of a round, based on the stores' writes and the clients' responses. */
-function oracle(round: readonly JournalRecord[]): Partial<Outcome> {
+function oracle(round: readonly JournalRecord[]): Partial<RoundOutcome> {
   const begun = eventsOf(round, 'client/txn-begun');
   const clientOf = (startTs: unknown) => begun.find((each) => each.startTs === startTs)?.by ?? '';
   const written = eventsOf(round, 'mvcc/write-written').filter(
     ({ startTs }) => startTs === begun[0]?.startTs,
   );
   const has = (type: string): boolean => written.some(({ writeType }) => writeType === type);
-  const fate = has('Put') ? 'finished' : has('Rollback') ? 'undone' : 'untouched';
+  const outcome = has('Put') ? 'finished' : has('Rollback') ? 'undone' : 'untouched';
   const ended = eventsOf(round, 'client/txn-ended');
   const failed = ended.find(({ status }) => status === 'failed');
   const [deadlock] = eventsOf(round, 'txn/deadlock-found');
   const [wait] = eventsOf(round, 'txn/lock-wait-started');
   if (has('Put') && has('Rollback')) return { kind: 'torn', client: 'c1' };
   if (deadlock !== undefined) return { kind: 'deadlock', actor: clientOf(deadlock.startTs) };
-  if (eventsOf(round, 'node/killed').length > 0) return { kind: 'died', fate };
+  if (eventsOf(round, 'node/killed').length > 0) return { kind: 'died', outcome };
   if (ended.some(({ status }) => status === 'undetermined')) return { kind: 'unknown' };
   if (failed !== undefined) {
     if (eventsOf(round, 'txn/prewrite-rejected').length === 0) return { kind: 'failed' };
@@ -85,7 +85,7 @@ const newestOf = (journal: readonly JournalRecord[], key: string) =>
     .toSorted((a, b) => Number(a.commitTs) - Number(b.commitTs))
     .at(-1)?.shortValue;
 
-function check({ where, run, ask, journal }: Shown): string[] {
+function check({ where, run, ask, journal }: ShownFigure): string[] {
   const { rounds } = RACE.facts(run, ask);
   const records = roundsIn(journal).slice(-rounds.length);
   return rounds.map((round, i) => {

@@ -1,7 +1,7 @@
 // Tests that the Race figure shows what its lessons say, and can describe a broken rule and an empty cluster.
 
 import { expect, test } from 'vitest';
-import type { FigureAsk } from '../kit/figure.ts';
+import type { FigureOptions } from '../kit/figure.ts';
 import type { FigureRun } from '../kit/run.ts';
 import { RACE } from './race-figure.ts';
 import { newWorld } from '../../../state/world.ts';
@@ -23,7 +23,7 @@ import { byHand } from '../../../../testing/harness/drivers/by-hand.ts';
 
 const spaced = (text: string): string => text.replaceAll('\u00a0', ' ').trim();
 
-function wordsOf(run: FigureRun, ask: FigureAsk) {
+function wordsOf(run: FigureRun, ask: FigureOptions) {
   const facts = RACE.facts(run, ask);
   return {
     verdict: spaced(RACE.verdict(facts).parts.reduce((all, { text }) => all + text, '')),

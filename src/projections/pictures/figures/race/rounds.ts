@@ -8,22 +8,22 @@ import { idText } from '../../../../sim/record-id.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import { series } from '../../../state/format.ts';
-import { ordinalOf, type Transaction, type TxnKey } from '../../../state/mvcc.ts';
+import { ordinalOf, type TrackedTxn, type TxnKey } from '../../../state/mvcc.ts';
 import type { World } from '../../../state/world.ts';
 import { heldLocks, locksIn, txnOf } from '../../../topics/transactions/transaction.ts';
-import type { FigureAsk } from '../kit/figure.ts';
+import type { FigureOptions } from '../kit/figure.ts';
 import { isRoutineLoss, type FigureRun } from '../kit/run.ts';
 import {
   hasSetupName as isSetup,
-  type Attempt,
-  type Stage,
+  type TxnAttempt,
+  type AttemptStage,
 } from '../../../topics/attempts/attempt.ts';
 import { seenBy } from '../../../topics/attempts/accesses.ts';
-import { accountOf } from '../../../topics/attempts/attempts.ts';
+import { txnHistoryOf } from '../../../topics/attempts/attempts.ts';
 import { conflictCause, type ConflictCause } from '../../../topics/transactions/conflict-words.ts';
 import { conflictOf } from '../../../topics/attempts/steps.ts';
 
-export interface RaceAttempt extends Readonly<Attempt> {
+export interface RaceAttempt extends Readonly<TxnAttempt> {
   /** The attempt's name in a verdict. Lesson text refers to clients, whereas the steps table refers to transactions. */
   readonly actor: string;
   /** The key on which the attempt failed, and what the other transaction had done to that key. */
@@ -33,7 +33,7 @@ export interface RaceAttempt extends Readonly<Attempt> {
   /** The attempt lost to another transaction in a conflict or a deadlock. */
   readonly isWasted: boolean;
   /** The start and commit timestamps, if the figure shows timestamps. */
-  readonly stamps: readonly { readonly stage: Stage; readonly ts: string }[];
+  readonly stamps: readonly { readonly stage: AttemptStage; readonly ts: string }[];
 }
 
 export interface ClientLane {
@@ -44,10 +44,10 @@ export interface ClientLane {
   readonly diedAt: Micros | null;
   readonly losses: readonly { readonly at: Micros; readonly what: 'request' | 'answer' }[];
   /** The intervals in which the client removes its locks in the background after a failure, until none is left. */
-  readonly cleanups: readonly Pick<Stage, 'from' | 'to'>[];
+  readonly cleanups: readonly Pick<AttemptStage, 'from' | 'to'>[];
 }
 
-export interface HeldLock {
+export interface LaneLock {
   readonly client: NodeId;
   readonly holder: string;
   readonly startTs: number;
@@ -67,12 +67,12 @@ export interface KeyValue {
 
 export interface KeyLane {
   readonly key: Bytes;
-  readonly locks: readonly HeldLock[];
+  readonly locks: readonly LaneLock[];
   /** The first entry is the value at the start of the round, if known. */
   readonly values: readonly KeyValue[];
 }
 
-export interface Round {
+export interface AttemptRound {
   readonly from: Micros;
   /** The last moment with any activity. */
   readonly to: Micros;
@@ -88,14 +88,14 @@ const KEYS_SHOWN = 3;
 const CLIENTS_SHOWN = { least: 2, most: 4 } as const;
 
 interface Group {
-  readonly setup: Attempt | null;
-  readonly attempts: Attempt[];
+  readonly setup: TxnAttempt | null;
+  readonly attempts: TxnAttempt[];
   /** The start time of the next group. */
   limit: Micros;
 }
 
 /** A setup transaction is not drawn, and starts a new round. */
-function groupsOf(attempts: readonly Attempt[]): Group[] {
+function groupsOf(attempts: readonly TxnAttempt[]): Group[] {
   let group: Group = { setup: null, attempts: [], limit: Infinity };
   const groups = [group];
   for (const attempt of attempts) {
@@ -110,10 +110,10 @@ function groupsOf(attempts: readonly Attempt[]): Group[] {
 }
 
 /** Returns the latest round or, with `compare`, the latest two that are not empty. */
-export function roundsOf(run: FigureRun, ask: FigureAsk): Round[] {
+export function roundsOf(run: FigureRun, ask: FigureOptions): AttemptRound[] {
   // A program's transactions overlap, so they do not fit into one lane.
   const groups = groupsOf(
-    accountOf(run.world).attempts.filter(({ origin }) => origin !== 'program'),
+    txnHistoryOf(run.world).attempts.filter(({ origin }) => origin !== 'program'),
   );
   const played = groups.filter(({ attempts }) => attempts.length > 0);
   const shown =
@@ -121,8 +121,14 @@ export function roundsOf(run: FigureRun, ask: FigureAsk): Round[] {
   return shown.map((group) => roundOf(run, ask, group));
 }
 
-function roundOf({ world, records, now }: FigureRun, ask: FigureAsk, group: Group): Round {
-  const attempts = group.attempts.slice(-ATTEMPTS_SHOWN).map((each) => judged(world, each, ask));
+function roundOf(
+  { world, records, now }: FigureRun,
+  ask: FigureOptions,
+  group: Group,
+): AttemptRound {
+  const attempts = group.attempts
+    .slice(-ATTEMPTS_SHOWN)
+    .map((each) => raceAttemptOf(world, each, ask));
   const from = attempts[0]?.from ?? now;
   const span = { from, limit: group.limit, now, ask };
   const keys = keysShown(world, attempts, group.setup, ask).map((key) => keyLane(world, key, span));
@@ -146,7 +152,11 @@ function roundOf({ world, records, now }: FigureRun, ask: FigureAsk, group: Grou
   return { from, to, isGoingOn: ends.includes(null) && to === now, attempts, clients, keys };
 }
 
-function judged(world: World, attempt: Attempt, { show, isUnscripted }: FigureAsk): RaceAttempt {
+function raceAttemptOf(
+  world: World,
+  attempt: TxnAttempt,
+  { show, isUnscripted }: FigureOptions,
+): RaceAttempt {
   const txn = attempt.startTs === null ? null : txnOf(world, attempt.startTs);
   const isLost = attempt.end === 'failed' || attempt.end === 'rolled-back';
   const error = txn?.conflict ? conflictOf(world, attempt) : null;
@@ -169,10 +179,10 @@ function judged(world: World, attempt: Attempt, { show, isUnscripted }: FigureAs
   };
 }
 
-export const isDeadlocked = ({ stages }: Readonly<Attempt>): boolean =>
+export const isDeadlocked = ({ stages }: Readonly<TxnAttempt>): boolean =>
   stages.some(({ trouble }) => trouble === 'deadlock');
 
-const touchedBy = ({ stages, writes }: Readonly<Attempt>): Bytes[] => [
+const touchedBy = ({ stages, writes }: Readonly<TxnAttempt>): Bytes[] => [
   ...stages.flatMap(({ keys, values }) => [...keys, ...values.map(([key]) => key)]),
   ...writes.map(([key]) => key),
 ];
@@ -180,8 +190,8 @@ const touchedBy = ({ stages, writes }: Readonly<Attempt>): Bytes[] => [
 function keysShown(
   world: World,
   attempts: readonly RaceAttempt[],
-  setup: Attempt | null,
-  { show, highlight, isUnscripted }: FigureAsk,
+  setup: TxnAttempt | null,
+  { show, highlight, isUnscripted }: FigureOptions,
 ): Bytes[] {
   const touched = attempts.flatMap(touchedBy);
   const known = touched.length === 0 && setup !== null ? touchedBy(setup) : touched;
@@ -243,7 +253,7 @@ interface Span {
   readonly from: Micros;
   readonly limit: Micros;
   readonly now: Micros;
-  readonly ask: FigureAsk;
+  readonly ask: FigureOptions;
 }
 
 function keyLane(world: World, key: Bytes, { from, limit, now, ask }: Span): KeyLane {
@@ -251,7 +261,7 @@ function keyLane(world: World, key: Bytes, { from, limit, now, ask }: Span): Key
     txn.keys.filter((row) => row.key === key).map((row) => ({ txn, row })),
   );
   const held = rows.flatMap(({ txn, row }) => locksIn(row).map((span) => ({ txn, ...span })));
-  const locks = held.flatMap(({ txn, lockedAt, endedAt, expiresAt }): HeldLock[] => {
+  const locks = held.flatMap(({ txn, lockedAt, endedAt, expiresAt }): LaneLock[] => {
     if (isSetup(txn) || lockedAt >= limit || (endedAt ?? Infinity) <= from) return [];
     const isExpired =
       ask.show.includes('expiry') && expiresAt !== null && expiresAt <= (endedAt ?? now);
@@ -280,7 +290,7 @@ function keyLane(world: World, key: Bytes, { from, limit, now, ask }: Span): Key
 }
 
 /** Returns the value that a transaction left on a key. The value is absent if the write was rolled back. */
-function endOf(txn: Transaction, row: TxnKey): { at: Micros; value?: Bytes | null }[] {
+function endOf(txn: TrackedTxn, row: TxnKey): { at: Micros; value?: Bytes | null }[] {
   const write = txn.buffer.find(([key]) => key === row.key);
   if (write === undefined || row.endedAt === null) return [];
   if (row.end === 'committed')

@@ -5,31 +5,35 @@ import { t } from '../../../../language/translate.ts';
 import { listed, series, shown } from '../../../state/format.ts';
 import { stageNames } from '../../../topics/transactions/stages.ts';
 import type { Pair } from '../../../state/txn-log.ts';
-import type { Stage } from '../../../topics/attempts/attempt.ts';
-import type { RaceAttempt, Round } from './rounds.ts';
+import type { AttemptStage } from '../../../topics/attempts/attempt.ts';
+import type { RaceAttempt, AttemptRound } from './rounds.ts';
 
-export const valueWords = (value: Bytes | null): string =>
+export const raceValueWords = (value: Bytes | null): string =>
   value === null ? t('nothing') : shown(value);
 
 /** Formats key-value pairs, such as `ann = 70 and bob = 130`. */
 export const pairsWords = (pairs: readonly Pair[]): string =>
   listed(
     pairs.map(([key, value]) =>
-      t('{key} = {value}', { key: shown(key), value: valueWords(value) }),
+      t('{key} = {value}', { key: shown(key), value: raceValueWords(value) }),
     ),
   );
 
-export function stageWords(stage: Stage, attempt: RaceAttempt, round: Round): string[] {
+export function stageWords(
+  stage: AttemptStage,
+  attempt: RaceAttempt,
+  round: AttemptRound,
+): string[] {
   const hasLane = (key: Bytes): boolean => round.keys.some((lane) => lane.key === key);
   const pairs = stage.values.filter(([key]) => hasLane(key));
-  const values = series(pairs.map(([, value]) => valueWords(value)));
+  const values = series(pairs.map(([, value]) => raceValueWords(value)));
   const keys = series(stage.keys.filter(hasLane).map(shown));
   // If the figure shows only one key, a bar need not name it.
   const named = (long: string): string[] => (round.keys.length > 1 && keys !== '' ? [long] : []);
   const stack = (verb: string): string =>
     [verb, ...pairs.map((pair) => pairsWords([pair]))].join('\n');
-  const trouble = troubleWords(stage, attempt, keys);
-  if (trouble !== null) return trouble;
+  const problem = problemWords(stage, attempt, keys);
+  if (problem !== null) return problem;
   const { does } = stage;
   const isPessimistic = attempt.mode.pessimistic === true;
   if (does === 'begin') return [t('Begin')];
@@ -47,7 +51,7 @@ export function stageWords(stage: Stage, attempt: RaceAttempt, round: Round): st
         ...named(of(pairsWords(pairs))),
         ...named(stack(verb)),
         round.keys.length > 1 && pairs.length === 1 ? pairsWords(pairs) : of(values),
-        [verb, ...pairs.map(([, value]) => valueWords(value))].join('\n'),
+        [verb, ...pairs.map(([, value]) => raceValueWords(value))].join('\n'),
         values,
       ];
     case 'lock':
@@ -72,7 +76,11 @@ export function stageWords(stage: Stage, attempt: RaceAttempt, round: Round): st
   }
 }
 
-function troubleWords(stage: Stage, { conflict }: RaceAttempt, keys: string): string[] | null {
+function problemWords(
+  stage: AttemptStage,
+  { conflict }: RaceAttempt,
+  keys: string,
+): string[] | null {
   switch (stage.trouble) {
     case null:
       return null;
@@ -118,7 +126,7 @@ function troubleWords(stage: Stage, { conflict }: RaceAttempt, keys: string): st
   }
 }
 
-function askWords({ keys: [primary = ''], answer }: Stage): string[] {
+function askWords({ keys: [primary = ''], answer }: AttemptStage): string[] {
   const key = shown(primary);
   const short = [
     t('Ask the primary: {key}', { key }),
@@ -135,7 +143,10 @@ function askWords({ keys: [primary = ''], answer }: Stage): string[] {
   return [t('Ask {key}: still running', { key }), t('Ask {key}\nstill running', { key }), ...short];
 }
 
-function waitWords({ keys: [key = ''], lockTs }: Stage, { attempts }: Round): string[] {
+function waitWords(
+  { keys: [key = ''], lockTs }: AttemptStage,
+  { attempts }: AttemptRound,
+): string[] {
   const holder = attempts.find(({ startTs }) => startTs === lockTs)?.name;
   if (holder === undefined) return [t('Wait')];
   return [
@@ -156,7 +167,7 @@ export const stampWords = ({ stage, ts }: RaceAttempt['stamps'][number]): [strin
 ];
 
 /** Returns a round's heading and the technical term for its mode. */
-export const wayWords = (way: 'optimistic' | 'pessimistic'): [title: string, term: string] =>
-  way === 'optimistic'
+export const modeHeading = (mode: 'optimistic' | 'pessimistic'): [title: string, term: string] =>
+  mode === 'optimistic'
     ? [t('Check at the end'), t('optimistic')]
     : [t('Lock first'), t('pessimistic')];

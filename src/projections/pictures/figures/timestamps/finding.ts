@@ -1,16 +1,16 @@
 // Picks the main finding that the Timestamps figure's summary reports, and returns it as plain data.
 
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
-import type { Deed, Pair } from './deeds.ts';
+import type { LaneOperation, OpKeyValue } from './lane-operations.ts';
 import type { Oracle } from './oracle.ts';
 import type { TimestampsFacts } from './timestamps-facts.ts';
 
-export type Finding =
-  | { readonly kind: 'stale-read'; readonly read: Deed; readonly missed: Pair }
+export type TsFinding =
+  | { readonly kind: 'stale-read'; readonly read: LaneOperation; readonly missed: OpKeyValue }
   /** `rival` is another value of the key, whose write was still under way when the read began. */
-  | { readonly kind: 'read'; readonly read: Deed; readonly rival: Pair | null }
+  | { readonly kind: 'read'; readonly read: LaneOperation; readonly rival: OpKeyValue | null }
   /** `store` is the one that the client waits for, if it leads without a lease. */
-  | { readonly kind: 'unanswered'; readonly read: Deed; readonly store: NodeId | null }
+  | { readonly kind: 'unanswered'; readonly read: LaneOperation; readonly store: NodeId | null }
   | { readonly kind: 'leases'; readonly holders: readonly NodeId[]; readonly left: Micros }
   | { readonly kind: 'step-back' | 'gap'; readonly before: number; readonly after: number }
   | { readonly kind: 'no-leader'; readonly waiting: NodeId | null }
@@ -18,24 +18,24 @@ export type Finding =
   | { readonly kind: 'rising'; readonly newest: number | null };
 
 /** How long after a read the summary keeps reporting it. */
-const NEWS: Micros = 600_000;
+const RECENT_READ: Micros = 600_000;
 
-function rivalOf(read: Deed, deeds: readonly Deed[]): Pair | null {
-  const rival = deeds.findLast(
+function rivalOf(read: LaneOperation, ops: readonly LaneOperation[]): OpKeyValue | null {
+  const rival = ops.findLast(
     ({ kind, pair, from, to }) =>
       kind === 'write' && pair?.key === read.pair?.key && from <= read.from && to > read.from,
   );
   return rival?.pair?.value === read.pair?.value ? null : (rival?.pair ?? null);
 }
 
-function ofLeases({ deeds, spans, now }: TimestampsFacts): Finding {
-  const read = deeds.findLast(({ kind }) => kind === 'read');
-  const isReplaced = deeds.some(
+function leaseFinding({ operations, spans, now }: TimestampsFacts): TsFinding {
+  const read = operations.findLast(({ kind }) => kind === 'read');
+  const isReplaced = operations.some(
     ({ kind, from }) => kind === 'write' && read !== undefined && from > read.from,
   );
-  if (read?.state === 'ok' && !isReplaced && now - read.to <= NEWS)
+  if (read?.state === 'ok' && !isReplaced && now - read.to <= RECENT_READ)
     return read.missed === null
-      ? { kind: 'read', read, rival: rivalOf(read, deeds) }
+      ? { kind: 'read', read, rival: rivalOf(read, operations) }
       : { kind: 'stale-read', read, missed: read.missed };
   const lapsed = spans.find(
     ({ node, kind, to }) =>
@@ -49,16 +49,19 @@ function ofLeases({ deeds, spans, now }: TimestampsFacts): Finding {
   return { kind: 'leases', holders: leases.map(({ node }) => node), left };
 }
 
-function ofTimestamps(facts: TimestampsFacts, { stamps, earlier, takeover }: Oracle): Finding {
-  const { servers, deeds, spans } = facts;
+function timestampFinding(
+  facts: TimestampsFacts,
+  { stamps, earlier, takeover }: Oracle,
+): TsFinding {
+  const { servers, operations, spans } = facts;
   const newest = stamps.at(-1);
-  const last = deeds.at(-1);
+  const last = operations.at(-1);
   if (newest?.isBack === true && earlier !== null)
     return { kind: 'step-back', before: earlier.ms, after: newest.ms };
   if (last !== undefined && last.missed !== null)
     return { kind: 'stale-read', read: last, missed: last.missed };
   if (!servers.some(({ role }) => role === 'leader')) {
-    const waiting = deeds.find(({ kind, state }) => kind === 'timestamp' && state === 'open');
+    const waiting = operations.find(({ kind, state }) => kind === 'timestamp' && state === 'open');
     return { kind: 'no-leader', waiting: waiting?.client ?? null };
   }
   if (takeover !== null && (newest?.at ?? -1) < takeover.at) {
@@ -73,5 +76,5 @@ function ofTimestamps(facts: TimestampsFacts, { stamps, earlier, takeover }: Ora
   return { kind: 'rising', newest: newest?.ms ?? null };
 }
 
-export const findingOf = (facts: TimestampsFacts): Finding =>
-  facts.oracle === null ? ofLeases(facts) : ofTimestamps(facts, facts.oracle);
+export const findingOf = (facts: TimestampsFacts): TsFinding =>
+  facts.oracle === null ? leaseFinding(facts) : timestampFinding(facts, facts.oracle);

@@ -2,17 +2,23 @@
 
 import { storeNode, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
 import type { FigureRun } from '../kit/run.ts';
-import type { Instant, Span } from './spans.ts';
+import type { LaneInstant, LaneSpan } from './spans.ts';
 
-const LEADING = new Set<Span['kind']>(['lease', 'no-lease', 'suspended']);
+const LEADING = new Set<LaneSpan['kind']>(['lease', 'no-lease', 'suspended']);
 
-export function instantsOf(run: FigureRun, region: RegionId, spans: readonly Span[]): Instant[] {
+export function instantsOf(
+  run: FigureRun,
+  region: RegionId,
+  spans: readonly LaneSpan[],
+): LaneInstant[] {
   const { world, records } = run;
-  const instants: Instant[] = [];
-  const reigns = spans.filter(({ kind }) => LEADING.has(kind));
+  const instants: LaneInstant[] = [];
+  const leaderSpans = spans.filter(({ kind }) => LEADING.has(kind));
   const peers = world.regions[region]?.region.peers ?? [];
   const noteCut = (node: NodeId, other: NodeId, at: number): void => {
-    const leads = reigns.some((span) => span.node === node && span.from <= at && at <= span.to);
+    const leads = leaderSpans.some(
+      (span) => span.node === node && span.from <= at && at <= span.to,
+    );
     if (!leads || world.nodes[other]?.kind !== 'store') return;
     const same = instants.findIndex(
       (each) => each.kind === 'cut' && each.node === node && each.at === at,
@@ -32,7 +38,7 @@ export function instantsOf(run: FigureRun, region: RegionId, spans: readonly Spa
     } else if (event.type === 'raft/voted' && event.region === region) {
       const candidate = peers.find((peer) => peer.id === event.candidate);
       // The first election replaces no leader, so its votes are irrelevant to leases.
-      const replaces = reigns.some(({ from }) => from < at);
+      const replaces = leaderSpans.some(({ from }) => from < at);
       if (event.granted && !event.pre && replaces && candidate !== undefined)
         instants.push({ node: id.node, kind: 'vote', at, others: [storeNode(candidate.storeId)] });
     }

@@ -6,19 +6,19 @@ import type { NodeId } from '../../../../tikv/ids.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';
 import { duration, nodeName, nodeNames, shown } from '../../../state/format.ts';
 import type { Hue } from '../kit/figure.ts';
-import type { Deed, Pair } from './deeds.ts';
-import type { Instant, Span } from './spans.ts';
-import type { Party, TimestampsFacts } from './timestamps-facts.ts';
+import type { LaneOperation, OpKeyValue } from './lane-operations.ts';
+import type { LaneInstant, LaneSpan } from './spans.ts';
+import type { LaneNode, TimestampsFacts } from './timestamps-facts.ts';
 
 export const nameOf = ({ servers }: TimestampsFacts, node: NodeId): string =>
   servers.find((each) => each.node === node)?.name ?? nodeName(node);
 
-export const pairWords = ({ key, value }: Pair): string =>
+export const pairWords = ({ key, value }: OpKeyValue): string =>
   value === null
     ? t('{key}: no value', { key: shown(key) })
     : t('{key}\u00A0=\u00A0{value}', { key: shown(key), value: shown(value) });
 
-export const ROLE_WORDS: Readonly<Record<Party['role'], () => string>> = {
+export const ROLE_WORDS: Readonly<Record<LaneNode['role'], () => string>> = {
   leader: () => t('leader'),
   follower: () => t('follower'),
   candidate: () => t('candidate'),
@@ -28,7 +28,7 @@ export const ROLE_WORDS: Readonly<Record<Party['role'], () => string>> = {
   client: () => t('client'),
 };
 
-export function spanWords({ kind, from, to, other = '' }: Span): string[] {
+export function spanWords({ kind, from, to, other = '' }: LaneSpan): string[] {
   switch (kind) {
     case 'election':
       return [t('asks for votes'), t('election')];
@@ -59,7 +59,7 @@ export function spanWords({ kind, from, to, other = '' }: Span): string[] {
   }
 }
 
-export function instantWords({ kind, others }: Instant): string[] {
+export function instantWords({ kind, others }: LaneInstant): string[] {
   const stores = nodeNames(others);
   if (kind === 'vote') return [t('votes for {stores}', { stores }), t('votes (context: verb)')];
   if (kind === 'cut') return [t('cut off from {stores}', { stores }), t('cut')];
@@ -67,9 +67,9 @@ export function instantWords({ kind, others }: Instant): string[] {
 }
 
 /** With `isTerse`, the shortest wording of a read or a write has no verb. */
-export function deedWords(deed: Deed, isTerse = false): string[] {
-  const { kind, state, pair, request, missed } = deed;
-  const time = duration(deed.to - deed.from);
+export function laneOpWords(op: LaneOperation, isTerse = false): string[] {
+  const { kind, state, pair, request, missed } = op;
+  const time = duration(op.to - op.from);
   const operation = requestWords(request);
   if (state === 'failed') return [t('{operation}: failed', { operation }), t('failed')];
   if (state === 'unknown') return [t('{operation}: unknown', { operation }), t('unknown')];
@@ -94,7 +94,7 @@ export function deedWords(deed: Deed, isTerse = false): string[] {
 }
 
 /** Returns wordings with the outcome on a separate line, for a bar tall enough for two lines. */
-export function twoLineWords({ kind, state, pair, request, missed }: Deed): string[] {
+export function twoLineWords({ kind, state, pair, request, missed }: LaneOperation): string[] {
   const operation = requestWords(request);
   if (state === 'failed') return [t('{operation}\nfailed', { operation })];
   if (state === 'unknown') return [t('{operation}\nunknown', { operation })];
@@ -105,7 +105,7 @@ export function twoLineWords({ kind, state, pair, request, missed }: Deed): stri
   return pair.value === null ? [t('reads {key}\nno value', { key: shown(pair.key) })] : [];
 }
 
-export function deedHue({ kind, state, missed }: Deed): Hue {
+export function laneOpHue({ kind, state, missed }: LaneOperation): Hue {
   if (missed !== null || state === 'failed') return 'fault';
   if (state !== 'ok' || kind === 'timestamp') return 'lock';
   return kind === 'write' ? 'replication' : 'commit';

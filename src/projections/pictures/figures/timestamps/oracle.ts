@@ -16,7 +16,7 @@ export interface Stamp {
   readonly isBack: boolean;
 }
 
-export interface Bound {
+export interface SavedBound {
   readonly at: Micros;
   readonly ms: number;
   readonly by: NodeId;
@@ -26,7 +26,7 @@ export interface Takeover {
   readonly at: Micros;
   readonly member: NodeId;
   /** The saved bound that the new leader found. */
-  readonly found: Bound;
+  readonly found: SavedBound;
   /** The physical time at which the new leader's timestamps start. */
   readonly startMs: number;
   readonly clockMs: number;
@@ -38,7 +38,7 @@ export interface Oracle {
   readonly stamps: readonly Stamp[];
   /** The highest timestamp before the newest one. */
   readonly earlier: Stamp | null;
-  readonly bounds: readonly Bound[];
+  readonly bounds: readonly SavedBound[];
   readonly takeover: Takeover | null;
   /** How far ahead of the timestamps a bound is set. */
   readonly aheadMs: number;
@@ -55,7 +55,7 @@ function clockAt({ records }: FigureRun, member: NodeId, at: Micros) {
   return { clockFrom: { at: steady, ms: msAt(steady) }, clockMs: msAt(at) };
 }
 
-function takeoverAt(run: FigureRun, bounds: readonly Bound[], index: number): Takeover | null {
+function takeoverAt(run: FigureRun, bounds: readonly SavedBound[], index: number): Takeover | null {
   const last = bounds[index - 1];
   const first = bounds[index];
   if (last === undefined || first === undefined) return null;
@@ -70,11 +70,11 @@ const STAMPS_MAX = 80;
 
 export function oracleOf(run: FigureRun, since: Micros): Oracle {
   const stamps: Stamp[] = [];
-  const bounds: Bound[] = [];
+  const bounds: SavedBound[] = [];
   const fresh = new Set<NodeId>();
   let highest: { stamp: Stamp; timestamp: number } | null = null;
   let earlier: Stamp | null = null;
-  let firstOfReign = 0;
+  let firstOfLeader = 0;
   for (const { at, id, event } of run.records) {
     if (event.type === 'pd/tso-given') {
       const { timestamp, to } = event;
@@ -87,12 +87,12 @@ export function oracleOf(run: FigureRun, since: Micros): Oracle {
       }
       if (!isBack) highest = { stamp, timestamp };
     } else if (event.type === 'pd/tso-bound-saved') {
-      if (fresh.delete(id.node)) firstOfReign = bounds.length;
+      if (fresh.delete(id.node)) firstOfLeader = bounds.length;
       bounds.push({ at, ms: event.boundMs, by: id.node });
     } else if (event.type === 'pd/became-leader') fresh.add(id.node);
     else if (event.type === 'node/killed') fresh.add(event.node);
   }
-  const takeover = takeoverAt(run, bounds, firstOfReign);
+  const takeover = takeoverAt(run, bounds, firstOfLeader);
   return {
     stamps: stamps.filter(({ at }) => at >= since).slice(-STAMPS_MAX),
     earlier,

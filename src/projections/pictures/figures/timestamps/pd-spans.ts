@@ -5,8 +5,8 @@ import { isPdNode, type Micros, type NodeId } from '../../../../tikv/ids.ts';
 import { leaseOf } from '../../../../tikv/pd/member.ts';
 import { isPdGroup, pdMembers } from '../../../topics/cluster/pd-group.ts';
 import type { FigureRun } from '../kit/run.ts';
-import { journeysIn } from './journeys.ts';
-import { SpanList, type Span } from './spans.ts';
+import { transitsIn } from './transits.ts';
+import { SpanList, type LaneSpan } from './spans.ts';
 
 /**
  * Returns when the lease that a member held at `at` will end unless renewed. The lease runs from when the member sent the
@@ -16,7 +16,7 @@ export function pdLeaseEnd(run: FigureRun, member: NodeId, at: Micros): Micros |
   const { world, records } = run;
   const needed = Math.floor(pdMembers(world).length / 2);
   const rounds = new Map<string, { sentAt: Micros; answered: Set<NodeId> }>();
-  for (const { from, to, message, sentAt, arrivesAt } of journeysIn(records)) {
+  for (const { from, to, message, sentAt, arrivesAt } of transitsIn(records)) {
     if (message.type !== 'pd-raft' || sentAt > at) continue;
     const { msgType, context = '' } = message.message;
     if (msgType === 'MsgHeartbeat' && from === member && !rounds.has(context))
@@ -33,7 +33,7 @@ export function pdLeaseEnd(run: FigureRun, member: NodeId, at: Micros): Micros |
   return newest.sentAt + Math.round(leaseOf(world.settings) / rate);
 }
 
-function statesOf({ world, records, now }: FigureRun): Span[] {
+function statesOf({ world, records, now }: FigureRun): LaneSpan[] {
   const spans = new SpanList();
   const isGroup = isPdGroup(world);
   // A wait has a known length and ends without an event. Afterward, the member still has to write its key.
@@ -74,11 +74,11 @@ function statesOf({ world, records, now }: FigureRun): Span[] {
 }
 
 /** The spans that end at `since` or later. */
-export function pdSpans(run: FigureRun, since: Micros): Span[] {
+export function pdSpans(run: FigureRun, since: Micros): LaneSpan[] {
   const states = statesOf(run);
   return states
     .filter(({ to }) => to >= since)
-    .flatMap((span): Span[] => {
+    .flatMap((span): LaneSpan[] => {
       const { node, kind, from, to } = span;
       const hadLed = states.some(
         (each) => each.node === node && each.kind === 'leads' && each.to === from,
@@ -86,7 +86,12 @@ export function pdSpans(run: FigureRun, since: Micros): Span[] {
       const end = kind === 'down' && hadLed ? pdLeaseEnd(run, node, from) : null;
       if (end === null || end <= from) return [span];
       const isBack = to < run.now;
-      const left: Span = { node, kind: 'lease-left', from, to: isBack ? Math.min(end, to) : end };
+      const left: LaneSpan = {
+        node,
+        kind: 'lease-left',
+        from,
+        to: isBack ? Math.min(end, to) : end,
+      };
       return end < to ? [left, { ...span, from: end }] : [left];
     });
 }

@@ -2,7 +2,7 @@
 
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 
-export type SpanKind =
+export type LaneSpanKind =
   | 'election'
   | 'down'
   /** A member of PD serves. */
@@ -19,16 +19,16 @@ export type SpanKind =
   /** That order is on its way to this store. */
   | 'order';
 
-export interface Span {
+export interface LaneSpan {
   readonly node: NodeId;
-  readonly kind: SpanKind;
+  readonly kind: LaneSpanKind;
   readonly from: Micros;
   readonly to: Micros;
   /** The store that sent the order to take over. */
   readonly other?: NodeId;
 }
 
-export interface Instant {
+export interface LaneInstant {
   readonly node: NodeId;
   readonly kind: 'died' | 'restart' | 'vote' | 'cut';
   readonly at: Micros;
@@ -38,14 +38,14 @@ export interface Instant {
 
 /** Collects the spans of nodes that are in one state at a time. */
 export class SpanList {
-  readonly #ended: Span[] = [];
-  readonly #open = new Map<NodeId, Pick<Span, 'kind' | 'from'>>();
+  readonly #ended: LaneSpan[] = [];
+  readonly #open = new Map<NodeId, Pick<LaneSpan, 'kind' | 'from'>>();
 
-  kindOf(node: NodeId): SpanKind | null {
+  kindOf(node: NodeId): LaneSpanKind | null {
     return this.#open.get(node)?.kind ?? null;
   }
 
-  enter(node: NodeId, kind: SpanKind | null, at: Micros): void {
+  enter(node: NodeId, kind: LaneSpanKind | null, at: Micros): void {
     const open = this.#open.get(node);
     if (open?.kind === kind) return;
     if (open !== undefined && at > open.from) this.#ended.push({ node, ...open, to: at });
@@ -54,7 +54,7 @@ export class SpanList {
   }
 
   /** Returns all spans, oldest first. `endOf` supplies the end of each span that is still open. */
-  all(endOf: (node: NodeId, kind: SpanKind) => Micros): Span[] {
+  all(endOf: (node: NodeId, kind: LaneSpanKind) => Micros): LaneSpan[] {
     const open = [...this.#open].map(([node, each]) => ({
       node,
       ...each,

@@ -1,11 +1,11 @@
 // Computes when each store led a Region and held a lease for local reads, for the Timestamps figure.
 
-import { instantOf, newClock, setClock, type Clock } from '../../../../sim/clock.ts';
+import { instantOf, newClock, setClock, type NodeClock } from '../../../../sim/clock.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
 import type { Micros, NodeId, RegionId } from '../../../../tikv/ids.ts';
 import type { FigureRun } from '../kit/run.ts';
-import { journeysIn } from './journeys.ts';
-import { SpanList, type Span, type SpanKind } from './spans.ts';
+import { transitsIn } from './transits.ts';
+import { SpanList, type LaneSpan, type LaneSpanKind } from './spans.ts';
 
 /** The end of a lease, on its holder's clock and in virtual time. */
 interface LeaseEnd {
@@ -13,7 +13,7 @@ interface LeaseEnd {
   readonly at: Micros;
 }
 
-const AFTER: Partial<Record<JournalRecord['event']['type'], SpanKind | null>> = {
+const AFTER: Partial<Record<JournalRecord['event']['type'], LaneSpanKind | null>> = {
   'raft/became-follower': null,
   'raft/became-pre-candidate': 'election',
   'raft/became-candidate': 'election',
@@ -25,9 +25,9 @@ const AFTER: Partial<Record<JournalRecord['event']['type'], SpanKind | null>> = 
   'node/panicked': 'down',
 };
 
-function statesOf({ world, records, now }: FigureRun, region: RegionId): Span[] {
+function statesOf({ world, records, now }: FigureRun, region: RegionId): LaneSpan[] {
   const spans = new SpanList();
-  const clocks = new Map<NodeId, Clock>();
+  const clocks = new Map<NodeId, NodeClock>();
   const ends = new Map<NodeId, LeaseEnd>();
   const endAt = (node: NodeId, own: Micros, at: Micros): void =>
     void ends.set(node, { own, at: instantOf(clocks.get(node) ?? newClock(), own, at) });
@@ -63,8 +63,8 @@ function statesOf({ world, records, now }: FigureRun, region: RegionId): Span[] 
     .filter(({ node }) => world.nodes[node]?.kind === 'store');
 }
 
-function ordersOf({ records, now }: FigureRun, region: RegionId): Span[] {
-  return journeysIn(records).flatMap(({ from, to, message, sentAt, arrivesAt, lostAt }) => {
+function ordersOf({ records, now }: FigureRun, region: RegionId): LaneSpan[] {
+  return transitsIn(records).flatMap(({ from, to, message, sentAt, arrivesAt, lostAt }) => {
     if (message.type !== 'raft' || message.regionId !== region) return [];
     if (message.message.msgType !== 'MsgTimeoutNow') return [];
     const end = Math.min(arrivesAt ?? lostAt ?? now, now);
@@ -73,7 +73,7 @@ function ordersOf({ records, now }: FigureRun, region: RegionId): Span[] {
 }
 
 /** A lane fits one bar at a time, so an order to take over is omitted if it overlaps another span of its receiver. */
-export function storeSpans(run: FigureRun, region: RegionId): Span[] {
+export function storeSpans(run: FigureRun, region: RegionId): LaneSpan[] {
   const states = statesOf(run, region);
   const orders = ordersOf(run, region).filter(
     (order) =>
@@ -85,7 +85,7 @@ export function storeSpans(run: FigureRun, region: RegionId): Span[] {
 }
 
 /** Finds the pairs of overlapping leases on different stores. A lease that is still running counts until it expires. */
-export function overlapsOf(spans: readonly Span[]): { first: Span; second: Span }[] {
+export function overlapsOf(spans: readonly LaneSpan[]): { first: LaneSpan; second: LaneSpan }[] {
   const leases = spans.filter(({ kind }) => kind === 'lease');
   return leases.flatMap((first, i) =>
     leases

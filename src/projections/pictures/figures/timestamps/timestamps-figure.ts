@@ -2,12 +2,12 @@
 // `lanes-only`, it shows a Region's stores and their leases instead.
 
 import { t } from '../../../../language/translate.ts';
-import type { Figure } from '../kit/figure.ts';
-import { deedHue } from './lane-words.ts';
+import type { FigureDef } from '../kit/figure.ts';
+import { laneOpHue } from './lane-words.ts';
 import { timestampsFacts, type TimestampsFacts } from './timestamps-facts.ts';
 import { timestampsText, timestampsVerdict } from './timestamps-words.ts';
 
-export const TIMESTAMPS: Figure<TimestampsFacts> = {
+export const TIMESTAMPS: FigureDef<TimestampsFacts> = {
   title: () => t('Timestamps'),
   parts: {
     bound: () => t('The bounds that PD has saved, as a staircase.'),
@@ -51,12 +51,12 @@ export const TIMESTAMPS: Figure<TimestampsFacts> = {
   facts: timestampsFacts,
   verdict: timestampsVerdict,
   text: timestampsText,
-  hues({ deeds, oracle }) {
-    const read = deeds.findLast(({ kind }) => kind === 'read');
+  hues({ operations, oracle }) {
+    const read = operations.findLast(({ kind }) => kind === 'read');
     const takeover = oracle?.takeover ?? null;
     const isBehind = takeover !== null && takeover.startMs <= takeover.found.ms;
     return {
-      'mark:read': read === undefined ? 'commit' : deedHue(read),
+      'mark:read': read === undefined ? 'commit' : laneOpHue(read),
       'mark:newest': oracle?.stamps.at(-1)?.isBack === true ? 'fault' : 'commit',
       'mark:jump': isBehind ? 'fault' : 'commit',
     };

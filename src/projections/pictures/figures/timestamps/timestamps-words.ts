@@ -4,15 +4,15 @@ import { assertNever } from '../../../../base/assert.ts';
 import { rich, t } from '../../../../language/translate.ts';
 import { commas, duration, nodeName, nodeNames, seconds } from '../../../state/format.ts';
 import { verdict, type FigureVerdict } from '../kit/figure.ts';
-import type { Deed } from './deeds.ts';
-import { findingOf, type Finding } from './finding.ts';
-import { deedWords, instantWords, nameOf, pairWords, spanWords } from './lane-words.ts';
+import type { LaneOperation } from './lane-operations.ts';
+import { findingOf, type TsFinding } from './finding.ts';
+import { laneOpWords, instantWords, nameOf, pairWords, spanWords } from './lane-words.ts';
 import { hasJumped } from './oracle.ts';
-import { unsolved, type TimestampsFacts } from './timestamps-facts.ts';
+import { withoutSpoilers, type TimestampsFacts } from './timestamps-facts.ts';
 
-const valueRead = ({ pair }: Deed): string => (pair === null ? '' : pairWords(pair));
+const valueRead = ({ pair }: LaneOperation): string => (pair === null ? '' : pairWords(pair));
 
-function readVerdict({ read, rival }: Extract<Finding, { kind: 'read' }>): FigureVerdict {
+function readVerdict({ read, rival }: Extract<TsFinding, { kind: 'read' }>): FigureVerdict {
   const { client, store, isLocal } = read;
   const pair = valueRead(read);
   if (rival !== null) {
@@ -45,7 +45,7 @@ function unansweredVerdict(client: string, store: string | null): FigureVerdict 
   return verdict(parts, 'lock');
 }
 
-function leasesVerdict({ holders, left }: Extract<Finding, { kind: 'leases' }>): FigureVerdict {
+function leasesVerdict({ holders, left }: Extract<TsFinding, { kind: 'leases' }>): FigureVerdict {
   const stores = nodeNames(holders);
   if (holders.length === 0)
     return verdict(
@@ -133,12 +133,12 @@ export function timestampsVerdict(facts: TimestampsFacts): FigureVerdict {
 }
 
 /** The text lists at most this many events of each kind, because a longer list is hard to follow when read aloud. */
-const TOLD = 8;
+const LISTED_MAX = 8;
 
 function oracleLines(facts: TimestampsFacts): { at: number; line: string }[] {
   const { oracle, showsBound, showsClock } = facts;
   if (oracle === null) return [];
-  const stamps = oracle.stamps.slice(-TOLD).map(({ at, by, to, ms }) => ({
+  const stamps = oracle.stamps.slice(-LISTED_MAX).map(({ at, by, to, ms }) => ({
     at,
     line: t('At {time}, {member} gave the timestamp {ms} to {node}.', {
       time: seconds(at),
@@ -147,7 +147,7 @@ function oracleLines(facts: TimestampsFacts): { at: number; line: string }[] {
       node: nodeName(to),
     }),
   }));
-  const bounds = (showsBound ? oracle.bounds.slice(-TOLD) : []).map(({ at, by, ms }) => ({
+  const bounds = (showsBound ? oracle.bounds.slice(-LISTED_MAX) : []).map(({ at, by, ms }) => ({
     at,
     line: t('At {time}, {member} saved the bound {ms}.', {
       time: seconds(at),
@@ -171,10 +171,10 @@ function oracleLines(facts: TimestampsFacts): { at: number; line: string }[] {
 }
 
 export function timestampsText(all: TimestampsFacts, isSecret: boolean): string[] {
-  const facts = isSecret ? unsolved(all) : all;
-  const stretch = (
+  const facts = isSecret ? withoutSpoilers(all) : all;
+  const spanLine = (
     node: string,
-    { from, to }: Pick<Deed, 'from' | 'to'>,
+    { from, to }: Pick<LaneOperation, 'from' | 'to'>,
     [what = '']: string[],
   ) => ({
     at: from,
@@ -185,7 +185,7 @@ export function timestampsText(all: TimestampsFacts, isSecret: boolean): string[
       what,
     }),
   });
-  const instants = facts.instants.slice(-TOLD).map((instant) => ({
+  const instants = facts.instants.slice(-LISTED_MAX).map((instant) => ({
     at: instant.at,
     line: t('{node}, at {time}: {what}.', {
       node: nameOf(facts, instant.node),
@@ -194,9 +194,9 @@ export function timestampsText(all: TimestampsFacts, isSecret: boolean): string[
     }),
   }));
   const lines = [
-    ...facts.spans.slice(-TOLD).map((span) => stretch(span.node, span, spanWords(span))),
+    ...facts.spans.slice(-LISTED_MAX).map((span) => spanLine(span.node, span, spanWords(span))),
     ...instants,
-    ...facts.deeds.slice(-TOLD).map((deed) => stretch(deed.client, deed, deedWords(deed))),
+    ...facts.operations.slice(-LISTED_MAX).map((op) => spanLine(op.client, op, laneOpWords(op))),
     ...oracleLines(facts),
   ];
   if (lines.length === 0) return [t('Nothing has happened yet.')];

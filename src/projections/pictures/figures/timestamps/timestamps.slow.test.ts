@@ -2,7 +2,7 @@
 
 // @ci
 import { expect, test } from 'vitest';
-import type { FigureAsk } from '../kit/figure.ts';
+import type { FigureOptions } from '../kit/figure.ts';
 import { isDrawnFrom, type FigureRun } from '../kit/run.ts';
 import { findingOf } from './finding.ts';
 import { TIMESTAMPS } from './timestamps-figure.ts';
@@ -86,16 +86,16 @@ test.each(scenesWith('timestamps').map((scene) => [scene.id, scene] as const))(
   },
 );
 
-function expectSound(run: FigureRun, ask: FigureAsk): void {
+function expectSound(run: FigureRun, ask: FigureOptions): void {
   const facts = TIMESTAMPS.facts(run, ask);
   const words = [
     ...TIMESTAMPS.verdict(facts).parts.map(({ text }) => text),
     ...TIMESTAMPS.text(facts, false),
   ];
   expect(words.join(' ')).not.toMatch(/NaN|undefined|Infinity/);
-  expect([...facts.spans, ...facts.deeds].filter(({ from, to }) => !(from <= to))).toEqual([]);
+  expect([...facts.spans, ...facts.operations].filter(({ from, to }) => !(from <= to))).toEqual([]);
   // No rule is switched off, so the figure must not report any violation.
-  expect(facts.deeds.filter(({ missed }) => missed !== null)).toEqual([]);
+  expect(facts.operations.filter(({ missed }) => missed !== null)).toEqual([]);
   expect(facts.oracle?.stamps.filter(({ isBack }) => isBack) ?? []).toEqual([]);
 }
 

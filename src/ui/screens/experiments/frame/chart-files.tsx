@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
-import { offerFile } from '../../../actions/say-done.ts';
+import { download } from '../../../actions/report-and-save.ts';
 import { Button } from '../../../components/button.tsx';
 
 interface Props {
@@ -14,8 +14,8 @@ interface Props {
 }
 
 export function ChartFiles({ name, disabled, csv, svg }: Props): ReactNode {
-  const saveCsv = (): void => offerFile(csv(), `${name}.csv`, 'text/csv');
-  const saveSvg = (): void => offerFile(svg(), `${name}.svg`, 'image/svg+xml');
+  const saveCsv = (): void => download(csv(), `${name}.csv`, 'text/csv');
+  const saveSvg = (): void => download(svg(), `${name}.svg`, 'image/svg+xml');
   return (
     <>
       <Button icon="download" disabled={disabled} onClick={saveCsv}>

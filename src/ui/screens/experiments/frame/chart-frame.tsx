@@ -3,18 +3,18 @@
 
 import type { ReactNode } from 'react';
 import { lengthInLetters } from '../../../../language/text-width.ts';
-import { t, type Part } from '../../../../language/translate.ts';
+import { t, type TextPart } from '../../../../language/translate.ts';
 import { BigButton } from '../../../components/big-button.tsx';
 import { Phrased } from '../../../components/phrased.tsx';
 import { useScreenKind } from '../../../components/use-size.ts';
 import { unbroken } from '../../../drawing/words.ts';
-import type { Way } from '../../../actions/lesson/item-list.ts';
+import type { NavLink } from '../../../actions/lesson/exit-links.ts';
 import { LearnBar } from '../../bars/learn-bar.tsx';
 import { Emphasized } from '../../../components/emphasized.tsx';
 import { TopButton } from '../../../components/top-button.tsx';
 
 interface FrameProps {
-  readonly back: Way;
+  readonly back: NavLink;
   readonly group?: string | undefined;
   readonly title: string;
   readonly onShare?: (() => void) | undefined;
@@ -71,7 +71,7 @@ export function ChartFrame(props: FrameProps): ReactNode {
   );
 }
 
-export const Paragraphs = ({ of }: { readonly of: readonly (readonly Part[])[] }): ReactNode =>
+export const Paragraphs = ({ of }: { readonly of: readonly (readonly TextPart[])[] }): ReactNode =>
   of.map((parts, i) => (
     <p key={i}>
       <Emphasized parts={parts.map((part) => ({ ...part, text: unbroken(part.text) }))} />

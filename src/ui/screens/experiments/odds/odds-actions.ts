@@ -6,11 +6,11 @@ import type { Odds } from '../../../../experiments/odds/odds.ts';
 import type { Continuation } from '../../../../experiments/odds/work/continuations.ts';
 import { readRecording, writeRecording } from '../../../../lab/recording/recording-format.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Actor } from '../../../../projections/topics/wording/voice.ts';
+import type { Actor } from '../../../../projections/topics/wording/perspective.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
-import type { AskedRun } from '../../../actions/open-odds.ts';
+import type { OddsRun } from '../../../actions/open-odds.ts';
 import { openWhatIf } from '../../../actions/open-what-if.ts';
-import { offerFile } from '../../../actions/say-done.ts';
+import { download } from '../../../actions/report-and-save.ts';
 import { print } from '../../../navigation/address.ts';
 import { isCurrent, useNavigation } from '../../../navigation/navigate.ts';
 import type { RouteTo } from '../../../navigation/route.ts';
@@ -29,7 +29,7 @@ export const watchFrom = (
 ): Promise<void> =>
   watchRun({ recording: survey.question.recording, name: t('This run'), about, actor, at });
 
-export async function watchOtherWay(other: Continuation, actor: Actor): Promise<void> {
+export async function watchAlternative(other: Continuation, actor: Actor): Promise<void> {
   const { visit } = useNavigation.getState();
   const read = readRecording(await experimentThreads().work('continuation', other));
   if (!isCurrent(visit)) return;
@@ -49,8 +49,8 @@ export async function askWhatIf(odds: Odds, actor: Actor): Promise<void> {
   if (live !== null && watched !== null) openWhatIf(live.session, { at });
 }
 
-export function shareOdds({ outcome, link }: RouteTo<'odds'>, { recording, hash }: AskedRun): void {
-  const save = (): void => offerFile(writeRecording(recording, hash), RECORDING_FILE);
+export function shareOdds({ outcome, link }: RouteTo<'odds'>, { recording, hash }: OddsRun): void {
+  const save = (): void => download(writeRecording(recording, hash), RECORDING_FILE);
   if (link === undefined) return offerFileInstead(t('This run is too long for a link.'), save);
   void copy({
     text: addressOf(print({ screen: 'odds', outcome, link })),

@@ -3,19 +3,19 @@
 import { useState, type ReactNode } from 'react';
 import { oddsChart, oddsSvg } from '../../../../experiments/odds/chart/odds-chart.ts';
 import { drawSentence, stepLabel, timeWords } from '../../../../experiments/odds/draw-words.ts';
-import { oddsCsv, type Odds, type Point } from '../../../../experiments/odds/odds.ts';
+import { oddsCsv, type Odds, type OddsPoint } from '../../../../experiments/odds/odds.ts';
 import { oddsHeading, oddsWords } from '../../../../experiments/odds/outcome-words.ts';
 import { runsProblem, usualRuns } from '../../../../experiments/odds/plan.ts';
 import { shareOf } from '../../../../experiments/statistics.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Actor } from '../../../../projections/topics/wording/voice.ts';
+import type { Actor } from '../../../../projections/topics/wording/perspective.ts';
 import { Button } from '../../../components/button.tsx';
 import { TableHead } from '../../../components/table-head.tsx';
 import { ChartFiles } from '../frame/chart-files.tsx';
 import { ChartArea, ChartTable } from '../frame/chart-frame.tsx';
-import { ChartRoom, Drawn } from '../frame/drawn.tsx';
+import { ChartViewport, ChartSvg } from '../frame/chart-svg.tsx';
 import { watchFrom } from './odds-actions.ts';
-import { measure, measureMore, useOdds } from './odds-store.ts';
+import { measureOdds, measureMore, useOdds } from './odds-store.ts';
 import { OutcomeChooser } from './outcome-chooser.tsx';
 
 interface AreaProps {
@@ -32,19 +32,19 @@ export function OddsArea({ visit, asked, actor }: AreaProps): ReactNode {
     outcome === null
       ? { title: stage === 'refused' ? t('Choose an outcome') : t('Odds'), about: '' }
       : oddsHeading(outcome);
-  const isSurveyed = odds !== null || offers.length > 0 || stage !== 'running';
+  const isScanned = odds !== null || offers.length > 0 || stage !== 'running';
   const label = t('{title}, over the time of the run. The table has the numbers.', { title });
   return (
     <ChartArea
       title={title}
       about={about}
       status={
-        isSurveyed && (
+        isScanned && (
           <OutcomeChooser
             offers={offers}
             asked={asked}
             measured={outcome}
-            onChoose={(chosen) => measure(visit, chosen)}
+            onChoose={(chosen) => measureOdds(visit, chosen)}
           />
         )
       }
@@ -69,10 +69,10 @@ export function OddsArea({ visit, asked, actor }: AreaProps): ReactNode {
         <OddsTable odds={odds} actor={actor} label={title} />
       ) : (
         stage !== 'refused' && (
-          <ChartRoom>
+          <ChartViewport>
             {(size) =>
               odds && (
-                <Drawn
+                <ChartSvg
                   drawing={oddsChart(odds, size)}
                   role="img"
                   aria-label={label}
@@ -80,7 +80,7 @@ export function OddsArea({ visit, asked, actor }: AreaProps): ReactNode {
                 />
               )
             }
-          </ChartRoom>
+          </ChartViewport>
         )
       )}
     </ChartArea>
@@ -117,7 +117,7 @@ function OddsTable({ odds, actor, label }: TableProps & { readonly label: string
   );
 }
 
-function Row({ odds, actor, point }: TableProps & { readonly point: Point }): ReactNode {
+function Row({ odds, actor, point }: TableProps & { readonly point: OddsPoint }): ReactNode {
   const { value, low, high } = shareOf(point.hits, odds.runs);
   const step = odds.steps.find(({ at, after }) => at === point.at && after.index === point.index);
   return (

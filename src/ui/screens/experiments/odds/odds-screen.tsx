@@ -2,27 +2,27 @@
 // the right.
 
 import { useEffect, type ReactNode } from 'react';
-import { answerOf, methodWords, verdictOf } from '../../../../experiments/odds/answer.ts';
+import { oddsAnswerOf, methodWords, oddsVerdictOf } from '../../../../experiments/odds/answer.ts';
 import { drawSentence, timeWords } from '../../../../experiments/odds/draw-words.ts';
-import { otherWay, type Odds } from '../../../../experiments/odds/odds.ts';
+import { oppositeRun, type Odds } from '../../../../experiments/odds/odds.ts';
 import { outcomeWords } from '../../../../experiments/odds/outcome-words.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Actor } from '../../../../projections/topics/wording/voice.ts';
+import type { Actor } from '../../../../projections/topics/wording/perspective.ts';
 import { BigButton } from '../../../components/big-button.tsx';
 import { navigate, revisit, useNavigation } from '../../../navigation/navigate.ts';
 import type { RouteTo } from '../../../navigation/route.ts';
 import { reportFailure } from '../../../state/selection/viewer-store.ts';
 import { ChartFrame, FootNote, Paragraphs, RunProgress } from '../frame/chart-frame.tsx';
-import { askWhatIf, shareOdds, watchFrom, watchOtherWay } from './odds-actions.ts';
+import { askWhatIf, shareOdds, watchFrom, watchAlternative } from './odds-actions.ts';
 import { OddsArea } from './odds-area.tsx';
-import { arrive, cancelOdds, measure, useOdds, type OddsState } from './odds-store.ts';
+import { startOdds, cancelOdds, measureOdds, useOdds, type OddsState } from './odds-store.ts';
 
 function wordsOf(
   { stage, odds, problem }: OddsState,
   actor: Actor,
 ): { headline: string; words: ReactNode } {
   if (stage === 'done' && odds !== null) {
-    const { headline, paragraphs } = answerOf(odds, actor);
+    const { headline, paragraphs } = oddsAnswerOf(odds, actor);
     return { headline, words: <Paragraphs of={paragraphs} /> };
   }
   if (stage === 'refused')
@@ -50,7 +50,7 @@ export function OddsScreen({ route }: { readonly route: RouteTo<'odds'> }): Reac
   const { stage, run, odds, done, planned } = state;
   const { actor = 'you', from = null } = run ?? {};
   const finished = stage === 'done' ? odds : null;
-  useEffect(() => arrive(visit), [visit]);
+  useEffect(() => startOdds(visit), [visit]);
   const back =
     from === null
       ? { words: t('Workbench'), go: () => navigate({ screen: 'bench' }) }
@@ -77,7 +77,7 @@ export function OddsScreen({ route }: { readonly route: RouteTo<'odds'> }): Reac
             />
           )}
           {stage === 'canceled' && (
-            <BigButton isPrimary onClick={() => measure(visit, route.outcome, odds)}>
+            <BigButton isPrimary onClick={() => measureOdds(visit, route.outcome, odds)}>
               {t('Continue')}
             </BigButton>
           )}
@@ -108,8 +108,8 @@ export function OddsScreen({ route }: { readonly route: RouteTo<'odds'> }): Reac
 function WatchButtons({ odds, actor }: { readonly odds: Odds; readonly actor: Actor }): ReactNode {
   const { survey } = odds;
   const { outcome, recording } = survey.question;
-  const verdict = verdictOf(odds);
-  const other = otherWay(odds);
+  const verdict = oddsVerdictOf(odds);
+  const other = oppositeRun(odds);
   return (
     <>
       {verdict.kind === 'step' && (
@@ -126,7 +126,7 @@ function WatchButtons({ odds, actor }: { readonly odds: Odds; readonly actor: Ac
       {other !== null && (
         <BigButton
           isPrimary={verdict.kind !== 'step'}
-          onClick={() => void watchOtherWay(other, actor).catch(reportFailure)}
+          onClick={() => void watchAlternative(other, actor).catch(reportFailure)}
         >
           {survey.happened ? outcomeWords(outcome).watchWithout : t('Watch a run where it happens')}
         </BigButton>

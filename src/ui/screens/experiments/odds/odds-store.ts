@@ -7,16 +7,16 @@ import { experimentThreads } from '../../../../browser/page/experiment-threads.t
 import type { Odds } from '../../../../experiments/odds/odds.ts';
 import { usualRuns } from '../../../../experiments/odds/plan.ts';
 import { searchOdds } from '../../../../experiments/odds/search.ts';
-import { outcomeName, type Candidate } from '../../../../experiments/odds/work/outcome.ts';
+import { outcomeName, type TimedOutcome } from '../../../../experiments/odds/work/outcome.ts';
 import { readLink } from '../../../../lab/recording/moment-link.ts';
 import { t } from '../../../../language/translate.ts';
-import { runAskedIn, type AskedRun } from '../../../actions/open-odds.ts';
+import { oddsRunFor, type OddsRun } from '../../../actions/open-odds.ts';
 import { isCurrent, onVisit, replaceRoute, routeNow } from '../../../navigation/navigate.ts';
 
 export interface OddsState {
   readonly stage: 'running' | 'canceled' | 'refused' | 'done';
-  readonly run: AskedRun | null;
-  readonly offers: readonly Candidate[];
+  readonly run: OddsRun | null;
+  readonly offers: readonly TimedOutcome[];
   /** Has only some of its points until the stage is `done`. */
   readonly odds: Odds | null;
   readonly done: number;
@@ -35,19 +35,20 @@ const BLANK: OddsState = {
 };
 
 /** Older history entries are measured again from their URL. */
-const VISITS_KEPT = 5;
+const RESULTS_MAX = 5;
 
-const useVisits = create<Readonly<Record<string, OddsState>>>()(() => ({}));
+const useResults = create<Readonly<Record<string, OddsState>>>()(() => ({}));
 
-export const useOdds = (visit: string): OddsState => useVisits((visits) => visits[visit] ?? BLANK);
+export const useOdds = (visit: string): OddsState =>
+  useResults((results) => results[visit] ?? BLANK);
 
-const stateOf = (visit: string): OddsState => useVisits.getState()[visit] ?? BLANK;
+const stateOf = (visit: string): OddsState => useResults.getState()[visit] ?? BLANK;
 
 type Update = (change: Partial<OddsState>) => void;
 
 function update(visit: string, change: Partial<OddsState>): void {
-  const visits = { ...useVisits.getState(), [visit]: { ...stateOf(visit), ...change } };
-  useVisits.setState(Object.fromEntries(Object.entries(visits).slice(-VISITS_KEPT)), true);
+  const results = { ...useResults.getState(), [visit]: { ...stateOf(visit), ...change } };
+  useResults.setState(Object.fromEntries(Object.entries(results).slice(-RESULTS_MAX)), true);
 }
 
 /** The measurement in progress, with the state to show if it is canceled. */
@@ -97,7 +98,7 @@ function noteInAddress(outcome: string | undefined): void {
 }
 
 /** With `earlier`, a canceled search resumes where it stopped. */
-export function measure(
+export function measureOdds(
   visit: string,
   outcome: string | undefined,
   earlier: Odds | null = null,
@@ -108,13 +109,13 @@ export function measure(
   start(visit, { stage: 'canceled' }, async (show) => {
     show({ odds: earlier });
     const threads = experimentThreads();
-    const surveyed = await threads.work('survey', {
+    const scanned = await threads.work('survey', {
       recording: run.recording,
       outcome: outcome ?? null,
     });
-    const { offers } = surveyed;
-    if (!surveyed.ok) return show({ stage: 'refused', offers, problem: surveyed.reason });
-    const { survey } = surveyed;
+    const { offers } = scanned;
+    if (!scanned.ok) return show({ stage: 'refused', offers, problem: scanned.reason });
+    const { survey } = scanned;
     const runs = usualRuns(survey);
     noteInAddress(outcomeName(survey.question.outcome));
     show({ offers, odds: { survey, runs, points: [], steps: [] } });
@@ -138,7 +139,7 @@ export function measureMore(visit: string, earlier: Odds, runs: number): void {
   });
 }
 
-function linkedRun(link: string | undefined): AskedRun | string {
+function linkedRun(link: string | undefined): OddsRun | string {
   if (link === undefined)
     return t(
       'This address holds no run. Open a run, and choose “When was it decided?” in the palette.',
@@ -148,11 +149,11 @@ function linkedRun(link: string | undefined): AskedRun | string {
 }
 
 /** Starts measuring the first time this history entry is shown. */
-export function arrive(visit: string): void {
+export function startOdds(visit: string): void {
   const route = routeNow();
-  if (visit in useVisits.getState() || !isCurrent(visit) || route.screen !== 'odds') return;
-  const run = runAskedIn(visit) ?? linkedRun(route.link);
+  if (visit in useResults.getState() || !isCurrent(visit) || route.screen !== 'odds') return;
+  const run = oddsRunFor(visit) ?? linkedRun(route.link);
   if (typeof run === 'string') return update(visit, { stage: 'refused', problem: run });
   update(visit, { run });
-  measure(visit, route.outcome);
+  measureOdds(visit, route.outcome);
 }

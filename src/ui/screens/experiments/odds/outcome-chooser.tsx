@@ -5,8 +5,8 @@ import { outcomeWords } from '../../../../experiments/odds/outcome-words.ts';
 import {
   outcomeName,
   readCondition,
-  type Candidate,
-  type Outcome,
+  type TimedOutcome,
+  type RunOutcome,
 } from '../../../../experiments/odds/work/outcome.ts';
 import { t } from '../../../../language/translate.ts';
 import { Button } from '../../../components/button.tsx';
@@ -17,16 +17,16 @@ const TYPED = 'condition';
 const EXAMPLE = "leader('r1') == 's2'";
 
 interface ChooserProps {
-  readonly offers: readonly Candidate[];
+  readonly offers: readonly TimedOutcome[];
   /** The outcome in the URL, which may have been rejected. */
   readonly asked: string;
-  readonly measured: Outcome | null;
+  readonly measured: RunOutcome | null;
   readonly onChoose: (outcome: string) => void;
 }
 
 type Option = readonly [string, string, string];
 
-function optionOf(outcome: Outcome, isMissing: boolean): Option {
+function optionOf(outcome: RunOutcome, isMissing: boolean): Option {
   const { event, detail } = outcomeWords(outcome);
   return [
     outcomeName(outcome),

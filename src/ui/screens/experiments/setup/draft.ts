@@ -8,9 +8,9 @@ import {
 import type { Experiment } from '../../../../experiments/experiment.ts';
 import { applySetup } from '../../../../experiments/setup/apply-setup.ts';
 import { setupOf, type Setup } from '../../../../experiments/setup/setup.ts';
-import type { Mistake } from '../../../../scenes/yaml-text.ts';
+import type { YamlLineProblem } from '../../../../scenes/yaml-text.ts';
 
-export type Draft =
+export type SetupDraft =
   | { readonly tab: 'form'; readonly original: Experiment; readonly setup: Setup }
   | { readonly tab: 'script'; readonly text: string };
 
@@ -20,26 +20,26 @@ export type DraftRead =
       readonly ok: false;
       readonly reason: string;
       readonly field?: string;
-      readonly mistake?: Mistake;
+      readonly mistake?: YamlLineProblem;
     };
 
-export const draftOf = (experiment: Experiment, tab: Draft['tab']): Draft =>
+export const draftOf = (experiment: Experiment, tab: SetupDraft['tab']): SetupDraft =>
   tab === 'form'
     ? { tab, original: experiment, setup: setupOf(experiment) }
     : { tab, text: writeExperimentText(experiment) };
 
-export const readDraft = (draft: Draft): DraftRead =>
+export const readDraft = (draft: SetupDraft): DraftRead =>
   draft.tab === 'form' ? applySetup(draft.original, draft.setup) : readExperimentText(draft.text);
 
 /** A draft with a mistake stays in its view, because the other view could not show it. */
-export function draftIn(tab: Draft['tab'], draft: Draft): Draft {
+export function draftIn(tab: SetupDraft['tab'], draft: SetupDraft): SetupDraft {
   if (draft.tab === tab) return draft;
   const read = readDraft(draft);
   return read.ok ? draftOf(read.experiment, tab) : draft;
 }
 
 /** A draft outlives its dialog, so that Escape, a click outside the dialog or a language change loses nothing. */
-export const unfinishedDrafts = new WeakMap<Experiment['file'], Draft>();
+export const unfinishedDrafts = new WeakMap<Experiment['file'], SetupDraft>();
 
 const COMMENTARY: readonly string[] = ['about', 'same', 'conclusion', 'note', 'ask'];
 

@@ -3,11 +3,15 @@
 import type { EditorView } from '@codemirror/view';
 import { useEffect, useEffectEvent, useRef, type ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
-import { newYamlEditor, showWrong, type Wrong } from '../../../components/yaml-editor.ts';
+import {
+  newYamlEditor,
+  showProblems,
+  type EditorProblem,
+} from '../../../components/yaml-editor.ts';
 
 interface ScriptEditorProps {
   readonly text: string;
-  readonly wrong: Wrong | undefined;
+  readonly wrong: EditorProblem | undefined;
   readonly onChange: (text: string) => void;
   readonly onRun: () => void;
 }
@@ -29,7 +33,7 @@ export function ScriptEditor({ text, wrong, onChange, onRun }: ScriptEditorProps
     return () => editor.destroy();
   }, []);
   useEffect(() => {
-    if (view.current !== null) showWrong(view.current, wrong === undefined ? [] : [wrong]);
+    if (view.current !== null) showProblems(view.current, wrong === undefined ? [] : [wrong]);
   }, [wrong]);
   return <div ref={place} className="setup-script" />;
 }

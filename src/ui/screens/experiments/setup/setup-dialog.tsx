@@ -8,7 +8,7 @@ import { t } from '../../../../language/translate.ts';
 import { openExperiment } from '../../../actions/open-experiment.ts';
 import { Button } from '../../../components/button.tsx';
 import { Ticked } from '../../../components/ticked.tsx';
-import { Window } from '../../../components/window.tsx';
+import { Modal } from '../../../components/modal.tsx';
 import { openHelp } from '../../../navigation/navigate.ts';
 import { saveExperiment } from '../../../actions/lesson/experiment-address.ts';
 import {
@@ -17,7 +17,7 @@ import {
   readDraft,
   unfinishedDrafts,
   withoutCommentary,
-  type Draft,
+  type SetupDraft,
   type DraftRead,
 } from './draft.ts';
 import { ScriptEditor } from './script-editor.tsx';
@@ -27,7 +27,7 @@ interface SetupDialogProps {
   readonly experiment: Experiment;
   /** Whether the user opened the experiment from a file or a link, and so may be its author. */
   readonly isOwn: boolean;
-  readonly tab: Draft['tab'];
+  readonly tab: SetupDraft['tab'];
   readonly onClose: () => void;
 }
 
@@ -40,7 +40,7 @@ export function SetupDialog({ experiment, isOwn, tab, onClose }: SetupDialogProp
   const settled = useDeferredValue(draft);
   const read = useMemo(() => readDraft(settled), [settled]);
   const wrong = read.ok ? null : read;
-  const change = (next: Draft): void => {
+  const change = (next: SetupDraft): void => {
     unfinishedDrafts.set(experiment.file, next);
     setDraft(next);
   };
@@ -60,11 +60,11 @@ export function SetupDialog({ experiment, isOwn, tab, onClose }: SetupDialogProp
     openExperiment(newest.experiment);
   };
   return (
-    <Window className="setup" title={t('Change the setup')} onClose={onClose}>
+    <Modal className="setup" title={t('Change the setup')} onClose={onClose}>
       <Tabs.Root
         className="setup-views"
         value={draft.tab}
-        onValueChange={(next) => change(draftIn(next as Draft['tab'], draft))}
+        onValueChange={(next) => change(draftIn(next as SetupDraft['tab'], draft))}
       >
         <Tabs.List className="setup-tabs" aria-label={t('Views of the setup')}>
           <Tabs.Trigger value="form" disabled={!read.ok && draft.tab !== 'form'}>
@@ -107,7 +107,7 @@ export function SetupDialog({ experiment, isOwn, tab, onClose }: SetupDialogProp
           {t('Use this setup')}
         </Button>
       </div>
-    </Window>
+    </Modal>
   );
 }
 

@@ -129,20 +129,20 @@ interface MeasureProps {
   readonly onChange: (measure: MeasureRow) => void;
 }
 
-const OWN_MEASURE: MeasureRow = { name: 'result', value: '', label: '', unit: '' };
+const CUSTOM_MEASURE: MeasureRow = { name: 'result', value: '', label: '', unit: '' };
 
 function MeasureFields({ offered, measure, onChange }: MeasureProps): ReactNode {
   const position = offered.findIndex(({ value }) => value === measure.value);
   // A predefined measure's label and unit would be wrong for another expression.
   const retype = (value: string): void =>
-    onChange({ ...(offered[position]?.label === measure.label ? OWN_MEASURE : measure), value });
+    onChange({ ...(offered[position]?.label === measure.label ? CUSTOM_MEASURE : measure), value });
   return (
     <>
       <SelectField
         label={t('Measure (context: noun)')}
         options={offered.map(({ label }, i) => [i, label])}
         value={position}
-        onChange={(choice) => onChange(rowOf(offered[Number(choice)] ?? OWN_MEASURE))}
+        onChange={(choice) => onChange(rowOf(offered[Number(choice)] ?? CUSTOM_MEASURE))}
       >
         <option value={-1}>{t('An expression of your own')}</option>
       </SelectField>

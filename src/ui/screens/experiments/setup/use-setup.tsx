@@ -2,14 +2,14 @@
 
 import { useState, type ReactNode } from 'react';
 import type { Experiment } from '../../../../experiments/experiment.ts';
-import { later } from '../../../components/later.ts';
-import type { Draft } from './draft.ts';
+import { lazily } from '../../../components/lazy-component.ts';
+import type { SetupDraft } from './draft.ts';
 import { Loading } from '../../../components/loading.tsx';
 
-const SetupDialog = later(() => import('./setup-dialog.tsx'), 'SetupDialog');
+const SetupDialog = lazily(() => import('./setup-dialog.tsx'), 'SetupDialog');
 
 interface SetupOpener {
-  readonly open: (tab: Draft['tab']) => void;
+  readonly open: (tab: SetupDraft['tab']) => void;
   readonly dialog: ReactNode;
 }
 
@@ -18,7 +18,7 @@ export function useSetup(
   isOwn: boolean,
   opensAtOnce: boolean,
 ): SetupOpener {
-  const [tab, setTab] = useState<Draft['tab'] | null>(opensAtOnce ? 'form' : null);
+  const [tab, setTab] = useState<SetupDraft['tab'] | null>(opensAtOnce ? 'form' : null);
   const dialog = tab !== null && (
     <Loading onClose={() => setTab(null)}>
       <SetupDialog experiment={experiment} isOwn={isOwn} tab={tab} onClose={() => setTab(null)} />

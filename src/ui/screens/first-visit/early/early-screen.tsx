@@ -3,11 +3,11 @@
 
 import type { ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
-import { noScriptAdvice, type Advice } from '../../../../grading/no-scripts.ts';
+import { noScriptAdvice, type NoScriptAdvice } from '../../../../grading/no-scripts.ts';
 import { languageOf, type Catalog } from '../../../../language/catalog.ts';
 import { ENGLISH, setLanguage, t } from '../../../../language/translate.ts';
 import { killLeaderWords } from '../../../../projections/explanations/actions/first-step.ts';
-import { Brand, NextButton, VisitColumn } from '../opening-parts.tsx';
+import { Brand, NextButton, FirstColumn } from '../opening-parts.tsx';
 import { sameDataHeadline } from '../../../../projections/explanations/narrator/same-data.ts';
 
 /** The live page chooses its layout by script. Here every layout is rendered, and a media query shows one (early.css). */
@@ -29,9 +29,9 @@ function Layout({ layout }: { readonly layout: (typeof LAYOUTS)[number] }): Reac
           <Brand hasTagline={!phone} />
         </div>
       </header>
-      <VisitColumn head={sameDataHeadline(STORES)}>
+      <FirstColumn head={sameDataHeadline(STORES)}>
         <NextButton words={{ icon: 'kill', ...killLeaderWords() }} />
-      </VisitColumn>
+      </FirstColumn>
       <main className="learn-picture">
         <p
           className="early-note"
@@ -52,7 +52,11 @@ function Layout({ layout }: { readonly layout: (typeof LAYOUTS)[number] }): Reac
 }
 
 /** Renders index.html's content in one language: the layouts inside `.early`, and the fallback advice behind them. */
-export function earlyWords(catalog?: Catalog): { screen: string; late: string; noScripts: Advice } {
+export function earlyWords(catalog?: Catalog): {
+  screen: string;
+  late: string;
+  noScripts: NoScriptAdvice;
+} {
   setLanguage(catalog === undefined ? ENGLISH : languageOf(catalog));
   return {
     screen: renderToStaticMarkup(LAYOUTS.map((layout) => <Layout key={layout} layout={layout} />)),

@@ -29,11 +29,11 @@ export async function takeOver(live: Live, render: () => void): Promise<void> {
 /** Resolves if the browser keeps the page waiting for a database. */
 const blocked = ({ session }: Live): Promise<void> =>
   new Promise((resolve) => {
-    const look = (): void => {
+    const check = (): void => {
       if (session.state().waitingFor !== null) resolve();
     };
-    session.subscribe(look);
-    look();
+    session.subscribe(check);
+    check();
   });
 
 async function killLeader({ session, source }: Live): Promise<void> {

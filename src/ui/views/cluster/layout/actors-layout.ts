@@ -2,7 +2,7 @@
 
 import { sum } from 'd3';
 import { textWidth } from '../../../../language/text-width.ts';
-import type { Step } from '../../../../projections/pictures/cluster/parts.ts';
+import type { ClientStep } from '../../../../projections/pictures/cluster/parts.ts';
 import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { clamp, idOf, isNarrow, type ActorsPlan } from './layout.ts';
@@ -77,14 +77,18 @@ export function planActors(
 export interface PlacedStep {
   readonly index: number;
   readonly words: string;
-  readonly state: Step['state'];
+  readonly state: ClientStep['state'];
   /** Measured from the card's left edge. */
   readonly x: number;
   readonly width: number;
 }
 
 /** As a card narrows, its steps get shorter labels, until only the current step is left. */
-export function placeSteps(steps: readonly Step[], cardWidth: number, fontSize = 14): PlacedStep[] {
+export function placeSteps(
+  steps: readonly ClientStep[],
+  cardWidth: number,
+  fontSize = 14,
+): PlacedStep[] {
   const room = cardWidth - 2 * ACTOR_PADDING;
   const current = Math.max(
     0,

@@ -1,10 +1,14 @@
 // Lays out the replicas in the cluster picture. Each replica is drawn as a card, and its keys as tiles on that card. The
 // stores have already been positioned by a `PicturePlan`, either in a ring or in columns.
 
-import type { Card, OpenRow, OpenRows } from '../../../../projections/pictures/cluster/cards.ts';
+import type {
+  CardModel,
+  OpenRow,
+  OpenRows,
+} from '../../../../projections/pictures/cluster/cards.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../drawing/geometry.ts';
-import { boxIn, clamp, idOf, isNarrow, type Boxes, type Plan } from './layout.ts';
+import { boxIn, clamp, idOf, isNarrow, type Boxes, type PicturePlan } from './layout.ts';
 import { largePerLine, smallTiles, topicGrid } from './topic-tiles.ts';
 
 const TILE_GAP = 4;
@@ -16,7 +20,7 @@ export const NUMBERED_LOG = 50;
 const NAMED_CELL = 88;
 
 /** How the space on a replica's card is divided among its header, its key tiles and its log. */
-export interface CardRoom {
+export interface CardSpace {
   readonly head: number;
   readonly padding: number;
   /** The height of the log at the bottom of the card, or 0 if the log appears only as marks in the header. */
@@ -28,11 +32,11 @@ export interface CardRoom {
   readonly perCut: number;
 }
 
-const widthOn = ({ boxes, card }: Plan, store: NodeId): number =>
+const widthOn = ({ boxes, card }: PicturePlan, store: NodeId): number =>
   boxIn(boxes, store).width - 2 * card.inset;
 
 /** Divides up the space in a card on this store. If no store is given, it uses the widest card. */
-export function cardRoom(plan: Plan, store?: NodeId): CardRoom {
+export function cardSpace(plan: PicturePlan, store?: NodeId): CardSpace {
   const { height } = plan.card;
   const width = store === undefined ? plan.card.width : widthOn(plan, store);
   const isLow = height < (plan.detail === 'logs' ? 86 : 74);
@@ -61,14 +65,18 @@ export function cardRoom(plan: Plan, store?: NodeId): CardRoom {
  * Returns how many keys and log entries each replica's card shows. All replicas in a row show the same keys, so the
  * smallest card limits their number.
  */
-export function sharedRoom(plan: Plan): Pick<CardRoom, 'tiles' | 'perCut' | 'cells'> {
-  const { tiles, perCut, cells } = cardRoom(plan);
-  const fitting = plan.stores.map((store) => cardRoom(plan, store).tiles);
+export function sharedSpace(plan: PicturePlan): Pick<CardSpace, 'tiles' | 'perCut' | 'cells'> {
+  const { tiles, perCut, cells } = cardSpace(plan);
+  const fitting = plan.stores.map((store) => cardSpace(plan, store).tiles);
   return { tiles: Math.min(tiles, ...fitting), perCut, cells };
 }
 
 /** Returns the log's height, or 0 if there is no room for a log. `free` is the height that it shares with the tiles. */
-function logHeight({ detail, topic, hasLargeTiles }: Plan, width: number, free: number): number {
+function logHeight(
+  { detail, topic, hasLargeTiles }: PicturePlan,
+  width: number,
+  free: number,
+): number {
   if (detail === 'plain' || topic !== undefined || width < (detail === 'logs' ? 140 : 186))
     return 0;
   const tiles = { usual: hasLargeTiles ? 80 : 56, numbers: 44, logs: 24 }[detail];
@@ -77,14 +85,14 @@ function logHeight({ detail, topic, hasLargeTiles }: Plan, width: number, free: 
 }
 
 export interface Layout {
-  readonly plan: Plan;
-  readonly cards: readonly Card[];
+  readonly plan: PicturePlan;
+  readonly cards: readonly CardModel[];
   readonly boxes: Boxes;
   /** Maps each expanded Region to one of its rows in the picture, if the Region's last known leader has a card. */
   readonly led: ReadonlyMap<RegionId, OpenRow>;
 }
 
-export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
+export function layoutCards(plan: PicturePlan, { rows, cards }: OpenRows): Layout {
   const boxes = new Map(plan.boxes);
   const { height, inset } = plan.card;
   // Limit the width of tiles, because a single tile that filled a plain card would look like the card itself.
@@ -92,7 +100,7 @@ export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
   const led = new Map<RegionId, OpenRow>();
   for (const card of cards) {
     const { store, parts, region } = card;
-    const { head, padding, log, perLine } = cardRoom(plan, store);
+    const { head, padding, log, perLine } = cardSpace(plan, store);
     const width = widthOn(plan, store);
     const x = boxIn(boxes, store).x + inset;
     const tops = parts.map(({ row }) => plan.cardTop(store, row));

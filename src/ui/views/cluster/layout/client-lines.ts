@@ -1,20 +1,20 @@
 // Lays out the lines from clients to stores. Like the code that draws clients, it loads after the first screen.
 
 import { cross } from 'd3';
-import { joins } from '../../../../projections/pictures/cluster/columns.ts';
-import type { ClientCard, Tone, Wait } from '../../../../projections/pictures/cluster/parts.ts';
+import { connects } from '../../../../projections/pictures/cluster/columns.ts';
+import type { ClientCard, Tone, WaitLine } from '../../../../projections/pictures/cluster/parts.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
 import { placeSteps } from './actors-layout.ts';
 import { boxIn, idOf, isNarrow } from './layout.ts';
-import type { Drawn, Line } from './lines.ts';
-import { across, curveThrough, topOf } from './routes.ts';
+import type { DrawnCluster, PictureLine } from './lines.ts';
+import { steppedPath, curveThrough, topOf } from './routes.ts';
 
 /**
  * Returns the stores to connect a client to. This is the store that it asked last, if that store is on its side of any
  * partition. Otherwise it is the leader on the client's side.
  */
-function storesJoinedTo({ node, asked }: ClientCard, { overview, layout }: Drawn): NodeId[] {
+function storesJoinedTo({ node, asked }: ClientCard, { overview, layout }: DrawnCluster): NodeId[] {
   const { groups, groupedBy, rows, stripes } = overview;
   const near = layout.plan.stores.filter(
     (store) =>
@@ -28,14 +28,14 @@ function storesJoinedTo({ node, asked }: ClientCard, { overview, layout }: Drawn
 }
 
 /** In the ring layout, returns a line from each client to its store. Lines that would be hard to follow are omitted. */
-export function requestLines(drawn: Drawn): Line[] {
+export function requestLines(drawn: DrawnCluster): PictureLine[] {
   const { clients, faults, heads } = drawn.overview;
   const { plan, boxes } = drawn.layout;
   if (plan.shape !== 'ring') return [];
   const ends = clients.flatMap((client) => cross([client], storesJoinedTo(client, drawn)));
-  return ends.flatMap(([{ node: from, status, waits }, to]): Line | [] => {
+  return ends.flatMap(([{ node: from, status, waits }, to]): PictureLine | [] => {
     const lane = drawn.routes.link(from, to);
-    const isFaulty = faults.some((it) => joins(it, from, to));
+    const isFaulty = faults.some((it) => connects(it, from, to));
     if (lane === null || status !== 'up' || waits.length > 0 || isFaulty) return [];
     const { y, height } = boxIn(boxes, from);
     const isBehindOthers = y + 2 * height < plan.laneY;
@@ -53,7 +53,7 @@ export function requestLines(drawn: Drawn): Line[] {
   });
 }
 
-const WAIT_TONES: Readonly<Record<Wait['kind'], Tone>> = {
+const WAIT_TONES: Readonly<Record<WaitLine['kind'], Tone>> = {
   'no-answer': 'lock',
   holds: 'lock',
   left: 'lock',
@@ -61,17 +61,21 @@ const WAIT_TONES: Readonly<Record<Wait['kind'], Tone>> = {
   served: 'commit',
 };
 
-export function waitLines({ overview, layout: { plan, boxes }, routes }: Drawn): Line[] {
+export function waitLines({
+  overview,
+  layout: { plan, boxes },
+  routes,
+}: DrawnCluster): PictureLine[] {
   return overview.clients.flatMap(({ node: client, steps, waits }) => {
     const card = boxIn(boxes, client);
     const placed = placeSteps(steps, card.width);
-    return waits.flatMap(({ kind, words, step, node, lock }, i): Line | [] => {
+    return waits.flatMap(({ kind, words, step, node, lock }, i): PictureLine | [] => {
       const chip = placed.find(({ index }) => index === step) ?? { x: 0, width: card.width };
       const from = { x: card.x + chip.x + chip.width / 2, y: card.y + card.height };
       const tile = lock && boxes.get(idOf.tile(node, boundOf('txn', lock.key)));
       const link = routes.link(client, node);
-      const door = link?.at(-1);
-      if (link === null || door === undefined) return [];
+      const endpoint = link?.at(-1);
+      if (link === null || endpoint === undefined) return [];
       // In a narrow picture, omit the line to a dead client's lock, because it would cross the row labels.
       if (kind === 'left' && isNarrow(plan.width)) return [];
       const look = { id: `${client} ${i}`, tone: WAIT_TONES[kind], mark: 'wait', words } as const;
@@ -81,11 +85,11 @@ export function waitLines({ overview, layout: { plan, boxes }, routes }: Drawn):
         if (card.y + 2 * card.height < plan.laneY) return [];
         // The usual link to the ring's top store is too short to notice, so that store gets a different route.
         const isOnTop = plan.stores.every((each) => boxIn(boxes, each).y >= store.y);
-        const lane = isOnTop ? across(from, plan.laneY, topOf(store)) : link;
+        const lane = isOnTop ? steppedPath(from, plan.laneY, topOf(store)) : link;
         return { ...look, mark: kind, lane, isDashed: false };
       }
       if (tile === undefined) {
-        const lane = plan.shape === 'ring' ? link : across(from, plan.laneY, door);
+        const lane = plan.shape === 'ring' ? link : steppedPath(from, plan.laneY, endpoint);
         return { ...look, lane, isDashed: true };
       }
       // Offset the lines of the lock's owner and its waiter, so that they end side by side.
@@ -94,8 +98,8 @@ export function waitLines({ overview, layout: { plan, boxes }, routes }: Drawn):
       // A line to a lower row runs down the store's edge, where it crosses no other key.
       const isBelow = tile.y > store.y + plan.storeHead + plan.card.height;
       const x = isBelow ? store.x + store.width - 2 + 2 * side : end.x;
-      const curve = curveThrough(across(from, plan.laneY, { x, y: plan.laneY + 40 }));
-      const [, ...last] = across({ x, y: 0 }, tile.y - (isBelow ? 35 - 2 * side : 0), end);
+      const curve = curveThrough(steppedPath(from, plan.laneY, { x, y: plan.laneY + 40 }));
+      const [, ...last] = steppedPath({ x, y: 0 }, tile.y - (isBelow ? 35 - 2 * side : 0), end);
       return { ...look, lane: [...curve, ...last], isDashed: false };
     });
   });

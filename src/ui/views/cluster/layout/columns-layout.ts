@@ -4,7 +4,7 @@
 import { sum } from 'd3';
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
-import { borderText, type Row } from '../../../../projections/pictures/cluster/rows.ts';
+import { borderText, type RangeRow } from '../../../../projections/pictures/cluster/rows.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import type { Size } from '../../../components/use-size.ts';
 import type { Box } from '../../../drawing/geometry.ts';
@@ -18,10 +18,10 @@ import {
   LABEL_HEIGHT,
   marginOf,
   NOWHERE,
-  type Plan,
-  type Room,
+  type PicturePlan,
+  type LayoutSpace,
   type ActorsPlan,
-  type Spread,
+  type ColumnWidths,
 } from './layout.ts';
 import { cardHeights } from './topic-tiles.ts';
 
@@ -31,7 +31,7 @@ const CARD = { lowest: 54, lowestOnPhone: 70, usual: 84, highest: 176 };
 /** The height that the thread (the line joining a Region's replicas) needs below a row for its messages. */
 const THREAD = 28;
 const STRIPE = { usual: 12, thickest: 52 };
-const FOOT = 10;
+const BOTTOM_MARGIN = 10;
 /** A minor store gets this fraction of an even share of the width. */
 const MINOR = 0.5;
 const NARROWEST_MINOR = 92;
@@ -55,7 +55,7 @@ export const isAboutRequests = ({ clients, topic }: Overview): boolean =>
   topic !== 'answers' && clients.some(({ name }) => name !== undefined);
 
 /** Places the clients and PD above the columns, which start at `left`. */
-export function actorsAbove(overview: Overview, size: Room, left: number): ActorsPlan {
+export function actorsAbove(overview: Overview, size: LayoutSpace, left: number): ActorsPlan {
   const margin = marginOf(size.width);
   const isCrowded = overview.clients.length + Number(overview.pd !== null) > 2;
   const x = isCrowded && !size.hasCorner ? margin : left;
@@ -63,7 +63,11 @@ export function actorsAbove(overview: Overview, size: Room, left: number): Actor
   return planActors(overview, { ...size, x, y, width: size.width - x - margin });
 }
 
-export function spreadStores(overview: Overview, size: Size, narrowest = NARROWEST_COLUMN): Spread {
+export function spreadStores(
+  overview: Overview,
+  size: Size,
+  narrowest = NARROWEST_COLUMN,
+): ColumnWidths {
   const { groups, groupedBy, heads } = overview;
   const narrow = isNarrow(size.width);
   const margin = marginOf(size.width);
@@ -97,7 +101,7 @@ export function spreadStores(overview: Overview, size: Size, narrowest = NARROWE
 }
 
 /** The measurements that do not depend on which rows are open. */
-function frameOf(overview: Overview, size: Room) {
+function frameOf(overview: Overview, size: LayoutSpace) {
   const { groupedBy, faults, rows } = overview;
   const narrow = isNarrow(size.width);
   const spread = ((groupedBy === 'zone' && size.spreadZones) || spreadStores)(overview, size);
@@ -127,7 +131,7 @@ function frameOf(overview: Overview, size: Room) {
       (narrow ? CARD.lowestOnPhone : CARD.lowest),
     thread: isTight || (overview.topic === 'locks' && rows.length > 2) ? 12 : THREAD,
     name: gutter === 0 ? LABEL_HEIGHT + 2 : 0,
-    room: size.height - top - storeHead - FOOT - spaces * CAPTION,
+    room: size.height - top - storeHead - BOTTOM_MARGIN - spaces * CAPTION,
   };
 }
 
@@ -136,7 +140,7 @@ const stripesHeight = (count: number, room: number): number =>
   Math.min(count * STRIPE.usual, Math.max(room / 2, 60));
 
 /** The number of rows that can be open at once. */
-export function rowsThatFit(overview: Overview, size: Room): number {
+export function rowsThatFit(overview: Overview, size: LayoutSpace): number {
   const { room, name, lowest } = frameOf(overview, size);
   const count = overview.rows.length;
   // Two rows always stay open, because a split or a transfer needs both. An async commit's lists need three.
@@ -152,7 +156,7 @@ export function rowsThatFit(overview: Overview, size: Room): number {
 export function placeRows(
   { groups, rows }: Pick<Overview, 'groups' | 'rows'>,
   size: Size,
-  frame: Spread & { readonly top: number; readonly storeHead: number },
+  frame: ColumnWidths & { readonly top: number; readonly storeHead: number },
   heightOf: (row: Bytes) => number,
 ): { boxes: Map<string, Box>; stores: NodeId[]; bottom: number } {
   const { columns, top, width } = frame;
@@ -175,10 +179,10 @@ export function placeRows(
 /** `rows` are the visible rows, which are a subset while the key axis is zoomed. */
 export function planColumns(
   overview: Overview,
-  size: Room,
-  rows: readonly Row[],
+  size: LayoutSpace,
+  rows: readonly RangeRow[],
   open: readonly Bytes[],
-): Plan {
+): PicturePlan {
   const frame = frameOf(overview, size);
   const { column, columns, storeHead, room, name, width } = frame;
   const widths = overview.minor ? columns.map((it) => it.width) : [];
@@ -202,7 +206,7 @@ export function planColumns(
     hasLargeTiles: overview.minor !== undefined,
     hasLongKeys: rows.some(({ startKey }) => (borderText(startKey, 9)?.length ?? 0) > 6),
     width,
-    height: Math.max(size.height, Math.floor(bottom + FOOT)),
+    height: Math.max(size.height, Math.floor(bottom + BOTTOM_MARGIN)),
     boxes,
     stores,
     laneY: frame.laneY,

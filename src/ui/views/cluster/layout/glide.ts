@@ -3,7 +3,7 @@
 // the glide's progress.
 
 import { equalPlain } from '../../../../base/plain.ts';
-import type { Card } from '../../../../projections/pictures/cluster/cards.ts';
+import type { CardModel } from '../../../../projections/pictures/cluster/cards.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
 import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
 import { regionsOverlap } from '../../../../tikv/raftstore/region.ts';
@@ -17,19 +17,19 @@ export interface Glide {
   readonly starts: Boxes;
   readonly ends: Boxes;
   /** The cards that are not in the new layout. They are drawn empty until they disappear. */
-  readonly leaving: readonly Card[];
+  readonly leaving: readonly CardModel[];
   /** The Regions whose leader changed stores. No handover is shown across a cut, or from a store that still thinks it leads. */
   readonly elected: readonly RegionId[];
 }
 
 /** A picture's left edge and scale, in the units of the surrounding screen. */
-export interface Placing {
+export interface PicturePlacement {
   readonly left: number;
   readonly scale: number;
 }
 
 /** Converts boxes to another placement's units, keeping their positions on screen. */
-export function rescaled(boxes: Boxes, from: Placing, to: Placing): Boxes {
+export function rescaled(boxes: Boxes, from: PicturePlacement, to: PicturePlacement): Boxes {
   const k = from.scale / to.scale;
   const dx = (from.left - to.left) / to.scale;
   return new Map(
@@ -58,7 +58,7 @@ export function glideBetween(from: Layout, to: Layout): Glide {
       // A key that changes between raw and transactional keeps its tile.
       const other = idOf.tile(card.store, boundOf(space === 'raw' ? 'txn' : 'raw', key));
       const before = ends.has(other) ? undefined : starts.get(other);
-      starts.set(tile, before ?? carried(boxIn(ends, tile), end, start));
+      starts.set(tile, before ?? newTileStart(boxIn(ends, tile), end, start));
     }
   }
   // A card that has split turns into its halves, so it is not leaving.
@@ -82,18 +82,19 @@ export function boxesAt({ starts, ends }: Glide, part: number): Boxes {
   return new Map([...ends].map(([id, end]) => [id, boxBetween(starts.get(id) ?? end, end, eased)]));
 }
 
-export const tileIds = ({ store, parts }: Card): string[] =>
+export const tileIds = ({ store, parts }: CardModel): string[] =>
   parts.flatMap(({ tiles }) => tiles.map(({ bound }) => idOf.tile(store, bound)));
 
-const relativesOf = (card: Card, { cards }: Layout): Card[] =>
+const relativesOf = (card: CardModel, { cards }: Layout): CardModel[] =>
   cards.filter((other) => other.store === card.store && regionsOverlap(card, other));
 
 /** Finds where a card's keys are in the `other` layout: in part of a card, in several cards, in a stripe, or nowhere. */
-function counterpart(card: Card, own: Layout, other: Layout): Box {
+function counterpart(card: CardModel, own: Layout, other: Layout): Box {
   const relatives = relativesOf(card, other);
   const [whole] = relatives;
   if (whole !== undefined && relatives.length === 1) return shareOf(card, whole, own, other);
-  if (whole !== undefined) return around(relatives.map((it) => boxIn(other.boxes, idOf.card(it))));
+  if (whole !== undefined)
+    return boundingBox(relatives.map((it) => boxIn(other.boxes, idOf.card(it))));
   const box = boxIn(own.boxes, idOf.card(card));
   const row = other.boxes.get(idOf.row(card.startKey));
   const isStripe = row !== undefined && row.height < other.plan.card.height;
@@ -103,23 +104,23 @@ function counterpart(card: Card, own: Layout, other: Layout): Box {
 }
 
 /** A card splits between two tiles, or between two lines of tiles if it has several. */
-function shareOf(card: Card, whole: Card, own: Layout, other: Layout): Box {
+function shareOf(card: CardModel, whole: CardModel, own: Layout, other: Layout): Box {
   const box = boxIn(other.boxes, idOf.card(whole));
   const keys = whole.parts.flatMap(({ tiles }) => tiles.map(({ bound }) => bound));
   const lines = new Set(tileIds(whole).map((id) => boxIn(other.boxes, id).y));
-  const isUpright = whole.parts.length > 1 || lines.size > 1;
+  const isVertical = whole.parts.length > 1 || lines.size > 1;
   const halves = relativesOf(whole, own).map(({ startKey }) => startKey);
   const marks =
     whole.parts.length > 1 ? whole.parts.map(({ row }) => row) : keys.length > 0 ? keys : halves;
   const before = (bound: string): number => marks.filter((it) => it < bound).length / marks.length;
   const from = before(card.startKey);
   const share = (card.endKey === '' ? 1 : before(card.endKey)) - from;
-  return isUpright
+  return isVertical
     ? { ...box, y: box.y + from * box.height, height: share * box.height }
     : { ...box, x: box.x + from * box.width, width: share * box.width };
 }
 
-export function around(boxes: readonly Box[]): Box {
+export function boundingBox(boxes: readonly Box[]): Box {
   const x = Math.min(...boxes.map((box) => box.x));
   const y = Math.min(...boxes.map((box) => box.y));
   const right = Math.max(...boxes.map((box) => box.x + box.width));
@@ -128,7 +129,7 @@ export function around(boxes: readonly Box[]): Box {
 }
 
 /** A new tile grows from a line at its position in its card. */
-function carried(tile: Box, card: Box, start: Box): Box {
+function newTileStart(tile: Box, card: Box, start: Box): Box {
   const dx = start.width / card.width;
   const dy = start.height / card.height;
   return {

@@ -7,15 +7,15 @@ import { bigFixture } from '../../../../testing/fixtures/cluster-fixtures.ts';
 import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 import { foldRecord } from '../../../../projections/fold/fold.ts';
 import { newWorld } from '../../../../projections/state/world.ts';
-import { grown, overlaps, within, type Box } from '../../../drawing/geometry.ts';
-import { layoutCards, sharedRoom } from './cards-layout.ts';
+import { grown, overlaps, isWithin, type Box } from '../../../drawing/geometry.ts';
+import { layoutCards, sharedSpace } from './cards-layout.ts';
 import { planColumns, rowsThatFit } from './columns-layout.ts';
 import { boxesAt, glideBetween, tileIds } from './glide.ts';
-import { boxIn, idOf, type Room } from './layout.ts';
-import { moveLines } from '../parts/moves.tsx';
+import { boxIn, idOf, type LayoutSpace } from './layout.ts';
+import { moveLines } from '../parts/replica-moves.tsx';
 import { requestLines, waitLines } from './client-lines.ts';
-import { linesOf } from './lines.ts';
-import { nextOpened } from './open-rows.ts';
+import { pictureLinesOf } from './lines.ts';
+import { nextOpenRows } from './open-rows.ts';
 import { planRing } from './ring-layout.ts';
 import { routesOf } from './routes.ts';
 import { spreadZones } from './zones-layout.ts';
@@ -29,13 +29,18 @@ const SIZES = [
   { width: 390, height: 480 },
 ];
 
-function draw(world: World, room: Room = DESK, region: number | null = null, favors = false) {
+function draw(
+  world: World,
+  room: LayoutSpace = DESK,
+  region: number | null = null,
+  favors = false,
+) {
   const size = { ...room, spreadZones };
   const usual = overviewOf(world, world.at, region);
   const overview = favors ? favoringLeaders(usual) : usual;
   const open = overview.rows.slice(-rowsThatFit(overview, size)).map(({ startKey }) => startKey);
   const plan = planRing(overview, size) ?? planColumns(overview, size, overview.rows, open);
-  const options = { ...sharedRoom(plan), open, chosen: [], inUse: [], detail: 'usual' as const };
+  const options = { ...sharedSpace(plan), open, chosen: [], inUse: [], detail: 'usual' as const };
   const opened = openRowsOf(world, world.at, options);
   const layout = layoutCards(plan, opened);
   return { overview, rows: opened.rows, layout, routes: routesOf(layout, opened.rows) };
@@ -46,7 +51,7 @@ function faultsOf(drawn: ReturnType<typeof draw>): string[] {
   const faults: string[] = [];
   const check = (what: string, inner: Box[], outer: Box) =>
     inner.forEach((box, i) => {
-      if (!within(box, grown(outer, 1))) faults.push(`${what} ${i} leaves its place`);
+      if (!isWithin(box, grown(outer, 1))) faults.push(`${what} ${i} leaves its place`);
       if (Math.min(box.width, box.height) < 24) faults.push(`${what} ${i} is too small`);
       if (inner.slice(0, i).some((other) => overlaps(box, other)))
         faults.push(`${what} ${i} overlaps`);
@@ -69,7 +74,7 @@ function faultsOf(drawn: ReturnType<typeof draw>): string[] {
   for (const store of plan.stores)
     check('card', of(cards.filter((it) => it.store === store).map(idOf.card)), boxIn(boxes, store));
   for (const card of cards) check('tile', of(tileIds(card)), boxIn(boxes, idOf.card(card)));
-  const labels = linesOf(drawn, null, [], { waitLines, moveLines, requestLines }).flatMap(
+  const labels = pictureLinesOf(drawn, null, [], { waitLines, moveLines, requestLines }).flatMap(
     ({ label }) => label ?? [],
   );
   check('label', [...labels, ...of(cards.map(idOf.card))], whole);
@@ -198,7 +203,7 @@ test('a card parts on the store that has applied a split, and joins again in the
     for (const card of after.cards) {
       const boxes = boxesAt(glide, part);
       expect(
-        tileIds(card).map((id) => within(boxIn(boxes, id), boxIn(boxes, idOf.card(card)))),
+        tileIds(card).map((id) => isWithin(boxIn(boxes, id), boxIn(boxes, idOf.card(card)))),
       ).not.toContain(false);
     }
   const back = glideBetween(after, before);
@@ -206,9 +211,9 @@ test('a card parts on the store that has applied a split, and joins again in the
 });
 
 test('an event closes no row that is new or under the pointer, but a choice does', () => {
-  const wishes = { rows: ['a', 'b', 'c'], room: 1, chosen: [], eventful: ['b'], isHeld: false };
+  const requests = { rows: ['a', 'b', 'c'], room: 1, chosen: [], eventful: ['b'], isHeld: false };
   const open = (isNew: boolean, more = {}) => [
-    ...nextOpened(new Map([['a', isNew]]), { ...wishes, ...more }),
+    ...nextOpenRows(new Map([['a', isNew]]), { ...requests, ...more }),
   ];
   expect(open(false)).toEqual([['b', true]]);
   expect(open(true)).toEqual([['a', true]]);

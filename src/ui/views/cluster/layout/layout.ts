@@ -2,7 +2,7 @@
 // stable across layouts.
 
 import type { Bytes } from '../../../../base/bytes.ts';
-import type { Card, Detail } from '../../../../projections/pictures/cluster/cards.ts';
+import type { CardModel, CardDetail } from '../../../../projections/pictures/cluster/cards.ts';
 import type { TopicName } from '../../../../projections/pictures/views/view-row.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import type { Size } from '../../../components/use-size.ts';
@@ -16,19 +16,19 @@ export const idOf = {
   pd: 'planner',
   row: (startKey: Bytes): string => `row/${startKey}`,
   /** A card gets a new id when it splits or merges, because it is then a different shape. */
-  card: ({ store, startKey, endKey }: Card): string => `card/${store}/${startKey}/${endKey}`,
+  card: ({ store, startKey, endKey }: CardModel): string => `card/${store}/${startKey}/${endKey}`,
   tile: (store: NodeId, bound: Bytes): string => `tile/${store}/${bound}`,
   /** The box of the zone's caption, at the top of its frame. */
   zone: (place: number): string => `zone/${place}`,
   leader: (region: RegionId): string => `leader/${region}`,
 } as const;
 
-export interface Room extends Size {
-  readonly detail?: Detail;
+export interface LayoutSpace extends Size {
+  readonly detail?: CardDetail;
   readonly hasCorner?: boolean | undefined;
   readonly canSteer?: boolean | undefined;
   /** The zone layout is passed in, because it loads after the first screen, like the zone model. */
-  readonly spreadZones?: ((overview: Overview, size: Size) => Spread) | undefined;
+  readonly spreadZones?: ((overview: Overview, size: Size) => ColumnWidths) | undefined;
 }
 
 export interface ActorsPlan {
@@ -37,7 +37,7 @@ export interface ActorsPlan {
 }
 
 /** The division of the width among the columns and the cards above them. */
-export interface Spread extends Pick<Plan, 'width' | 'gutter' | 'caption'> {
+export interface ColumnWidths extends Pick<PicturePlan, 'width' | 'gutter' | 'caption'> {
   /** The width of a normal column. */
   readonly column: number;
   readonly columns: readonly Pick<Box, 'x' | 'width'>[];
@@ -47,9 +47,9 @@ export interface Spread extends Pick<Plan, 'width' | 'gutter' | 'caption'> {
 }
 
 /** The positions of the nodes and rows, before the replica cards are filled in. */
-export interface Plan {
+export interface PicturePlan {
   readonly shape: 'columns' | 'ring';
-  readonly detail: Detail;
+  readonly detail: CardDetail;
   readonly topic?: TopicName | undefined;
   /** Whether the rows' boundaries are long keys, in which case the tiles probably need more width. */
   readonly hasLongKeys?: boolean;
@@ -87,7 +87,7 @@ export const clamp = (least: number, value: number, most: number): number =>
 export const LABEL_HEIGHT = 24;
 export const CAPTION = 22;
 /** The height of the line below a ring that counts the keys without a tile. */
-export const RING_FOOT = 20;
+export const RING_FOOTER = 20;
 
 export const isNarrow = (width: number): boolean => width < 600;
 export const marginOf = (width: number): number => (isNarrow(width) ? 8 : 24);

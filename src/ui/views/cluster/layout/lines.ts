@@ -3,19 +3,19 @@
 
 import { cross, least, pairs } from 'd3';
 import type { OpenRow } from '../../../../projections/pictures/cluster/cards.ts';
-import { joins } from '../../../../projections/pictures/cluster/columns.ts';
+import { connects } from '../../../../projections/pictures/cluster/columns.ts';
 import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
 import type { Tone } from '../../../../projections/pictures/cluster/parts.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { overlaps, type Box } from '../../../drawing/geometry.ts';
 import type { Lane } from '../../../drawing/lane-route.ts';
-import { spotOn } from '../../../drawing/message-path.ts';
+import { pointOn } from '../../../drawing/message-path.ts';
 import type { ShownStep } from '../../../state/selection/why-marks.ts';
 import type { Layout } from './cards-layout.ts';
 import { LABEL_HEIGHT } from './layout.ts';
 import { labelWidth, type Routes } from './routes.ts';
 
-export interface Line {
+export interface PictureLine {
   readonly id: string;
   readonly lane: Lane;
   readonly tone: Tone;
@@ -38,33 +38,36 @@ export interface Arrow {
   readonly tone: Tone;
 }
 
-export interface Drawn {
+export interface DrawnCluster {
   readonly overview: Overview;
   readonly rows: readonly OpenRow[];
   readonly layout: Layout;
   readonly routes: Routes;
 }
 
-export function linesOf(
-  drawn: Drawn,
+export function pictureLinesOf(
+  drawn: DrawnCluster,
   step: ShownStep | null,
   arrows: readonly Arrow[] = [],
-  later: Record<'waitLines' | 'moveLines' | 'requestLines', (drawn: Drawn) => Line[]> | null = null,
-): Line[] {
+  extras: Record<
+    'waitLines' | 'moveLines' | 'requestLines',
+    (drawn: DrawnCluster) => PictureLine[]
+  > | null = null,
+): PictureLine[] {
   const { routes } = drawn;
   const taken: Box[] = [];
   const lines = [
     ...stepLines(drawn, step),
     ...arrowLines(drawn, arrows),
-    ...(later?.waitLines(drawn) ?? []),
-    ...(later?.moveLines(drawn) ?? []),
+    ...(extras?.waitLines(drawn) ?? []),
+    ...(extras?.moveLines(drawn) ?? []),
     ...linkLines(drawn),
-    ...(later?.requestLines(drawn) ?? []),
+    ...(extras?.requestLines(drawn) ?? []),
   ];
-  const labeled = lines.map((line): Line => {
+  const labeled = lines.map((line): PictureLine => {
     if (line.words === undefined) return line;
     const width = labelWidth(line.words, line.mark === 'message');
-    const at = (part: number): Box => routes.labelAt(spotOn(line.lane, part), width);
+    const at = (part: number): Box => routes.labelAt(pointOn(line.lane, part), width);
     const free = routes
       .clearParts(line.lane, width)
       .filter((part) => !taken.some((box) => overlaps(box, at(part))));
@@ -77,7 +80,7 @@ export function linesOf(
 }
 
 /** A thread is solid between running replicas on the same side of a partition, and dashed elsewhere. */
-function threads({ overview, rows, layout: { plan, cards }, routes }: Drawn): Line[] {
+function threads({ overview, rows, layout: { plan, cards }, routes }: DrawnCluster): PictureLine[] {
   if (plan.shape === 'ring') return [];
   const { sides = [plan.stores] } = overview;
   return [...new Set(rows.map(({ region }) => region))].flatMap((region) => {
@@ -87,8 +90,8 @@ function threads({ overview, rows, layout: { plan, cards }, routes }: Drawn): Li
           (it) => it.region === region && it.store === store && !(mustRun && it.status === 'down'),
         ),
       );
-    const join = (stores: readonly NodeId[], isDashed: boolean): Line[] =>
-      pairs(stores).flatMap(([from, to]): Line | [] => {
+    const join = (stores: readonly NodeId[], isDashed: boolean): PictureLine[] =>
+      pairs(stores).flatMap(([from, to]): PictureLine | [] => {
         const lane = routes.between(from, to, region);
         const id = `${region} ${from} ${to} ${isDashed}`;
         return lane === null ? [] : { id, lane, tone: 'plain', mark: 'thread', isDashed };
@@ -105,8 +108,12 @@ function linkLines({
   overview: { faults, heads, scope, groups, groupedBy, stripes },
   layout: { plan },
   routes,
-}: Drawn): Line[] {
-  const line = (from: NodeId, to: NodeId, look: Omit<Line, 'id' | 'lane'>): Line | [] => {
+}: DrawnCluster): PictureLine[] {
+  const line = (
+    from: NodeId,
+    to: NodeId,
+    look: Omit<PictureLine, 'id' | 'lane'>,
+  ): PictureLine | [] => {
     const lane = routes.link(from, to);
     return lane === null ? [] : { id: `${from}-${to}`, lane, link: { from, to }, ...look };
   };
@@ -123,7 +130,7 @@ function linkLines({
   const linked = heads.filter(({ node }) => drawsAll && plan.stores.includes(node));
   const leaders = plan.stores.filter((store) => stripes[store]?.[0] === 'leader');
   const healthy = cross(linked, linked).flatMap(([a, b]) => {
-    const isDrawn = faults.some((it) => joins(it, a.node, b.node));
+    const isDrawn = faults.some((it) => connects(it, a.node, b.node));
     const isApart = groups.some(
       ({ stores }) => stores.includes(a.node) !== stores.includes(b.node),
     );
@@ -139,8 +146,8 @@ function linkLines({
 }
 
 /** The arrows are stacked vertically, so that they read in order. */
-const arrowLines = ({ routes }: Drawn, arrows: readonly Arrow[]): Line[] =>
-  arrows.flatMap(({ from, to, words, tone }, i): Line | [] => {
+const arrowLines = ({ routes }: DrawnCluster, arrows: readonly Arrow[]): PictureLine[] =>
+  arrows.flatMap(({ from, to, words, tone }, i): PictureLine | [] => {
     const down = (i - (arrows.length - 1) / 2) * (LABEL_HEIGHT + 8);
     const lane = routes.link(from, to)?.map(({ x, y }) => ({ x, y: y + down }));
     if (lane === undefined) return [];
@@ -148,7 +155,7 @@ const arrowLines = ({ routes }: Drawn, arrows: readonly Arrow[]): Line[] =>
     return { id: `arrow/${i}`, lane, words, ...look };
   });
 
-function stepLines({ routes }: Drawn, step: ShownStep | null): Line[] {
+function stepLines({ routes }: DrawnCluster, step: ShownStep | null): PictureLine[] {
   if (!step?.exchange) return [];
   const { from, to, words, isRefused, isAnswered } = step.exchange;
   const lane = routes.link(from, to);

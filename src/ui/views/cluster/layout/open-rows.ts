@@ -6,9 +6,9 @@ import type { Bytes } from '../../../../base/bytes.ts';
 export const OPEN_FOR_MS = 2000;
 
 /** Maps each open row's start key to whether it opened too recently to close. */
-export type Opened = ReadonlyMap<Bytes, boolean>;
+export type OpenRowMap = ReadonlyMap<Bytes, boolean>;
 
-export interface RowWishes {
+export interface OpenRowOptions {
   readonly rows: readonly Bytes[];
   readonly room: number;
   /** The rows that the user or a lesson asked for, which open immediately. */
@@ -18,13 +18,13 @@ export interface RowWishes {
   readonly isHeld: boolean;
 }
 
-export function nextOpened(before: Opened, wishes: RowWishes): Opened {
-  const { rows, room, chosen, eventful, isHeld } = wishes;
+export function nextOpenRows(before: OpenRowMap, options: OpenRowOptions): OpenRowMap {
+  const { rows, room, chosen, eventful, isHeld } = options;
   const exists = new Set([...rows, ...chosen]);
   const open = [...before.keys()];
   const young = open.filter((row) => isHeld || before.get(row));
-  const wanted = new Set([...chosen, ...young, ...eventful, ...open, ...rows]);
-  const next = [...wanted].filter((row) => exists.has(row)).slice(0, room);
+  const candidates = new Set([...chosen, ...young, ...eventful, ...open, ...rows]);
+  const next = [...candidates].filter((row) => exists.has(row)).slice(0, room);
   if (next.length === before.size && next.every((row) => before.has(row))) return before;
   // A row that is open only to fill the space can close immediately.
   const isNew = (row: Bytes): boolean =>

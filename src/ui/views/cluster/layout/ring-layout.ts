@@ -12,15 +12,15 @@ import {
   clamp,
   isNarrow,
   marginOf,
-  RING_FOOT,
-  type Plan,
-  type Room,
+  RING_FOOTER,
+  type PicturePlan,
+  type LayoutSpace,
   type ActorsPlan,
 } from './layout.ts';
 
 /** In the ring, a store is drawn as a border of this width around its only card, which carries the store's name. */
 const RIM = 3;
-const LOWEST = 84;
+const MIN_CARD_HEIGHT = 84;
 
 /** A store's position. `across` goes from 0 at the left edge to 1 at the right, and `level` counts from the top. */
 type Place = readonly [across: number, level: number];
@@ -29,7 +29,7 @@ type Place = readonly [across: number, level: number];
  * Lays out the ring. Returns null if columns would be clearer: when there are zones or both raw and transactional keys,
  * during the first split, or when the window is too short.
  */
-export function planRing(overview: Overview, room: Room): Plan | null {
+export function planRing(overview: Overview, room: LayoutSpace): PicturePlan | null {
   const sides = sidesOf(overview, room);
   if (sides === null || sides.flat().length === 0) return null;
   const { detail = 'usual' } = room;
@@ -70,16 +70,16 @@ export function planRing(overview: Overview, room: Room): Plan | null {
     actors.boxes.length === 0
       ? 16
       : clamp(room.height < 480 && !hasFault ? 16 : 34, room.height / levels - 280, 64);
-  const foot = RING_FOOT + (isTorn ? CAPTION : 0);
-  const free = room.height - actors.bottom - lane - caption - foot;
+  const footer = RING_FOOTER + (isTorn ? CAPTION : 0);
+  const free = room.height - actors.bottom - lane - caption - footer;
   const least = isTorn ? (narrow ? 4 : 10) : clamp(18, (free * 0.7) / levels ** 2, 110);
   const fitting = (free - (levels - 1) * least) / levels;
   // If the cards would be too short, fall back to columns, except on a phone, which scrolls instead. A phone's action
   // bar takes up height whenever the user taps something, so the layout would keep switching.
-  if (fitting < LOWEST && !narrow) return null;
+  if (fitting < MIN_CARD_HEIGHT && !narrow) return null;
   const height = Math.floor(
     clamp(
-      detail === 'logs' ? LOWEST + 4 : LOWEST,
+      detail === 'logs' ? MIN_CARD_HEIGHT + 4 : MIN_CARD_HEIGHT,
       fitting,
       detail === 'plain' ? 0.3 * width + 46 : 180,
     ),
@@ -101,7 +101,7 @@ export function planRing(overview: Overview, room: Room): Plan | null {
     ...(overview.topic === 'stores' && { topic: overview.topic }),
     detail,
     width: room.width,
-    height: Math.max(room.height, Math.floor(top + levels * (height + gap) - gap + foot)),
+    height: Math.max(room.height, Math.floor(top + levels * (height + gap) - gap + footer)),
     boxes,
     stores,
     laneY: actors.bottom + lane / 2,
@@ -123,7 +123,7 @@ export function planRing(overview: Overview, room: Room): Plan | null {
  * Returns the stores as one list for a ring, two lists for two stacks, or null if neither fits. Stores are stacked
  * during a partition, and also when more than three logs are shown, so that the logs line up.
  */
-function sidesOf(overview: Overview, { detail }: Room): NodeId[][] | null {
+function sidesOf(overview: Overview, { detail }: LayoutSpace): NodeId[][] | null {
   const { groups, stripes, rows, groupedBy, scope, remarks } = overview;
   const isSplitting = rows.some(({ region }) => remarks[region]?.kind === 'splitting');
   if (scope === 'cluster' || groupedBy === 'zone' || groups.length > 2 || rows.length > 1)

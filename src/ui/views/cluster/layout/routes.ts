@@ -8,10 +8,10 @@ import type { OpenRow } from '../../../../projections/pictures/cluster/cards.ts'
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import { along, centreOf, overlaps, type Box, type Point } from '../../../drawing/geometry.ts';
 import { laneBetween, type Lane } from '../../../drawing/lane-route.ts';
-import { spotOn } from '../../../drawing/message-path.ts';
+import { pointOn } from '../../../drawing/message-path.ts';
 import type { Layout } from './cards-layout.ts';
-import { around } from './glide.ts';
-import { boxIn, CAPTION, clamp, idOf, LABEL_HEIGHT, RING_FOOT } from './layout.ts';
+import { boundingBox } from './glide.ts';
+import { boxIn, CAPTION, clamp, idOf, LABEL_HEIGHT, RING_FOOTER } from './layout.ts';
 
 export interface Routes {
   /** Returns null if an end is not drawn, or if the message belongs to a row that is not open. */
@@ -44,7 +44,7 @@ export function curveThrough(points: Lane, rounds = 3): Lane {
 }
 
 /** A path that goes vertically from one point to the height `y`, then across, and then to the other point. */
-export const across = (from: Point, y: number, to: Point): Lane => [
+export const steppedPath = (from: Point, y: number, to: Point): Lane => [
   from,
   { x: from.x, y },
   { x: to.x, y },
@@ -52,13 +52,13 @@ export const across = (from: Point, y: number, to: Point): Lane => [
 ];
 
 export const topOf = (box: Box): Point => ({ x: centreOf(box).x, y: box.y });
-const footOf = (box: Box): Point => ({ x: centreOf(box).x, y: box.y + box.height });
+const bottomOf = (box: Box): Point => ({ x: centreOf(box).x, y: box.y + box.height });
 
 /** A row's name is beside or above the row, or below the stores in a ring. */
 export function nameBox({ plan, boxes }: Layout, { startKey }: OpenRow): Box {
   if (plan.shape === 'ring') {
-    const { x, y, height } = around(plan.stores.map((store) => boxIn(boxes, store)));
-    return { x, y: y + height + (plan.tear ? CAPTION : 0), width: 280, height: RING_FOOT };
+    const { x, y, height } = boundingBox(plan.stores.map((store) => boxIn(boxes, store)));
+    return { x, y: y + height + (plan.tear ? CAPTION : 0), width: 280, height: RING_FOOTER };
   }
   const box = boxIn(boxes, idOf.row(startKey));
   return plan.gutter > 0 ? { ...box, width: plan.gutter - 4 } : { ...box, height: LABEL_HEIGHT };
@@ -83,7 +83,7 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
     }),
     ...rows.map((row) => nameBox(layout, row)),
   ];
-  const door = (node: NodeId): Point => (isStore(node) ? topOf : footOf)(boxIn(boxes, node));
+  const anchorOf = (node: NodeId): Point => (isStore(node) ? topOf : bottomOf)(boxIn(boxes, node));
 
   /** A stack's messages travel between it and the tear (the gap between stacks). This is that path for a message to `other`. */
   function toTear(node: NodeId, other: NodeId): Lane {
@@ -91,7 +91,7 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
     const centre = centreOf(boxIn(boxes, isStore(node) ? node : other));
     const side = Math.sign(centre.x - middle);
     const x = middle + (side * (plan.tear?.width ?? 0)) / 4;
-    if (!isStore(node)) return across(door(node), plan.laneY, { x, y: plan.laneY });
+    if (!isStore(node)) return steppedPath(anchorOf(node), plan.laneY, { x, y: plan.laneY });
     return [
       { x: centre.x - (side * boxIn(boxes, node).width) / 2, y: centre.y },
       { x, y: centre.y },
@@ -103,8 +103,8 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
     const b = boxes.get(to);
     if (a === undefined || b === undefined) return null;
     if (plan.tear && (isStore(from) || isStore(to))) {
-      const way = [...toTear(from, to), ...toTear(to, from).toReversed()];
-      return way.filter((point, i) => !equalPlain(point, way[i - 1]));
+      const path = [...toTear(from, to), ...toTear(to, from).toReversed()];
+      return path.filter((point, i) => !equalPlain(point, path[i - 1]));
     }
     if (isRing && (isStore(from) || isStore(to))) {
       const others = plan.stores.filter((store) => store !== from && store !== to);
@@ -112,15 +112,16 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
       const lane = laneBetween(a, b, obstacles);
       if (lane.length === 2 || isStore(from) === isStore(to)) return lane;
       // A request follows the clients' lane and comes down from above, if that avoids a detour between the stores.
-      const { x, y } = door(isStore(from) ? from : to);
+      const { x, y } = anchorOf(isStore(from) ? from : to);
       const isOpen = !obstacles.some((box) =>
         overlaps(box, { x: x - 4, y: 0, width: 8, height: y }),
       );
-      return isOpen ? across(door(from), plan.laneY, door(to)) : lane;
+      return isOpen ? steppedPath(anchorOf(from), plan.laneY, anchorOf(to)) : lane;
     }
-    if (!isStore(from) || !isStore(to)) return across(door(from), plan.laneY, door(to));
+    if (!isStore(from) || !isStore(to))
+      return steppedPath(anchorOf(from), plan.laneY, anchorOf(to));
     const rise = clamp(20, Math.abs(a.x - b.x) / 9, a.y - caption - plan.laneY + 14);
-    return curveThrough(across(door(from), a.y - caption - rise, door(to)));
+    return curveThrough(steppedPath(anchorOf(from), a.y - caption - rise, anchorOf(to)));
   }
 
   function between(from: NodeId, to: NodeId, region: RegionId | null): Lane | null {
@@ -129,11 +130,14 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
     if (row === undefined) return null;
     if (isRing) return link(from, to);
     const mine = cards.filter((card) => card.endKey === row.endKey);
-    const bottom = Math.max(0, ...mine.map((card) => footOf(boxIn(boxes, idOf.card(card))).y));
+    const bottom = Math.max(0, ...mine.map((card) => bottomOf(boxIn(boxes, idOf.card(card))).y));
     const y = bottom || plan.cardTop(from, row.startKey) + plan.card.height;
     const { y: top, height } = boxIn(plan.boxes, idOf.row(row.startKey));
     const below = top + height - plan.cardTop(from, row.startKey) - plan.card.height;
-    return across({ ...door(from), y }, y + Math.min(20, below / 2), { ...door(to), y });
+    return steppedPath({ ...anchorOf(from), y }, y + Math.min(20, below / 2), {
+      ...anchorOf(to),
+      y,
+    });
   }
 
   const labelAt = ({ x, y }: Point, width: number): Box => ({
@@ -153,7 +157,7 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
     },
     link,
     clearParts: (lane, width) =>
-      range(0, 1.01, 1 / 32).filter((part) => isClear(labelAt(spotOn(lane, part), width))),
+      range(0, 1.01, 1 / 32).filter((part) => isClear(labelAt(pointOn(lane, part), width))),
     labelAt,
     isClear,
   };

@@ -1,7 +1,7 @@
 // Lays out the special key tiles for two lesson topics: small tiles that fill a card key by key (`sizes`), and large
 // tiles with lock details (`locks`).
 
-import type { Tile } from '../../../../projections/pictures/cluster/cards.ts';
+import type { TileModel } from '../../../../projections/pictures/cluster/cards.ts';
 import type { TopicName } from '../../../../projections/pictures/views/view-row.ts';
 import type { Size } from '../../../components/use-size.ts';
 import type { Box } from '../../../drawing/geometry.ts';
@@ -47,7 +47,7 @@ export const largePerLine = ({ height }: Size, count: number): number =>
 /** A card is full at `limit` keys, and any more are squeezed in. The keys after a pending split start a new line. */
 export function smallTiles(
   area: Box,
-  tiles: readonly Tile[],
+  tiles: readonly TileModel[],
   perLine: number,
   limit: number,
 ): Box[] {

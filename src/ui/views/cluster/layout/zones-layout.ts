@@ -15,7 +15,7 @@ import {
   LABEL_HEIGHT,
   marginOf,
   type ActorsPlan,
-  type Spread,
+  type ColumnWidths,
 } from './layout.ts';
 
 /** Five stores and the gaps between three zones still fit a phone. */
@@ -44,7 +44,7 @@ function gapsOf({ zoneLinks = [], heads, hasDelaysOnArcs }: Overview, width: num
   );
 }
 
-export function spreadZones(overview: Overview, size: Size): Spread {
+export function spreadZones(overview: Overview, size: Size): ColumnWidths {
   const { groups, zoneLinks = [] } = overview;
   const narrow = isNarrow(size.width);
   const margin = marginOf(size.width);

@@ -11,10 +11,10 @@ import type { Box } from '../../../drawing/geometry.ts';
 import { useInScene } from '../../../state/lesson/scene-store.ts';
 import { ACTOR_PADDING, placeSteps } from '../layout/actors-layout.ts';
 import { boxIn, idOf, type Boxes } from '../layout/layout.ts';
-import type { Drawn } from '../layout/lines.ts';
+import type { DrawnCluster } from '../layout/lines.ts';
 import { StoreCard } from '../../../drawing/store-card.tsx';
 import { namesOf, styleOf } from './place.ts';
-import { useSelectedNode } from './stores.tsx';
+import { useSelectedNode } from './store-frames.tsx';
 
 /** A narrower card, as in a zone on a phone, omits its static labels. */
 const ROOMY = 116;
@@ -22,7 +22,7 @@ const ROOMY = 116;
 export const Actors = ({
   overview: { clients, pd },
   layout: { boxes, plan },
-}: Drawn): ReactNode => (
+}: DrawnCluster): ReactNode => (
   <div role="group" aria-label={t('Clients and the placement driver')}>
     {clients.map((client) => (
       <Client

@@ -9,9 +9,9 @@ import type { RegionId } from '../../../../tikv/ids.ts';
 import { Icon } from '../../../components/icon.tsx';
 import type { Box, Point } from '../../../drawing/geometry.ts';
 import { useScene, type SceneState } from '../../../state/lesson/scene-store.ts';
-import { around } from '../layout/glide.ts';
+import { boundingBox } from '../layout/glide.ts';
 import { boxIn, CAPTION, idOf } from '../layout/layout.ts';
-import type { Drawn } from '../layout/lines.ts';
+import type { DrawnCluster } from '../layout/lines.ts';
 import { pathOf } from '../layout/routes.ts';
 import { styleOf } from './place.ts';
 
@@ -19,16 +19,16 @@ import { styleOf } from './place.ts';
 export const hasQuestionAhead = ({ scene, steps }: SceneState): boolean =>
   scene?.script.slice(steps.length).some(({ ask }) => ask !== null) ?? false;
 
-export function Sides({ overview, layout: { plan, boxes } }: Drawn): ReactNode {
+export function Sides({ overview, layout: { plan, boxes } }: DrawnCluster): ReactNode {
   const { groups } = overview;
   const isSecret = useScene(hasQuestionAhead) && plan.tear !== undefined;
-  const areas = groups.map(({ stores }) => around(stores.map((store) => boxIn(boxes, store))));
+  const areas = groups.map(({ stores }) => boundingBox(stores.map((store) => boxIn(boxes, store))));
   return areas.map((area, i) => {
     const { captions: all = [], stores = [], company, ability } = groups[i] ?? {};
     const captions = isSecret ? all.slice(-1) : all;
     const before = areas[i - 1];
     const x = before === undefined ? area.x : before.x + before.width;
-    const gap = { ...around(areas), x, width: area.x - x };
+    const gap = { ...boundingBox(areas), x, width: area.x - x };
     const caption = { ...area, y: area.y - CAPTION, height: CAPTION };
     return (
       <Fragment key={stores[0]}>
@@ -81,7 +81,7 @@ function Tear({ gap, top }: { readonly gap: Box; readonly top: number }): ReactN
   );
 }
 
-interface BandsProps extends Drawn {
+interface BandsProps extends DrawnCluster {
   readonly remarks: Readonly<Record<RegionId, Remark>>;
   readonly pointedAt: readonly RegionId[];
 }

@@ -3,24 +3,24 @@
 
 import type { ReactNode } from 'react';
 import { centreOf } from '../../../drawing/geometry.ts';
-import { spotOn } from '../../../drawing/message-path.ts';
-import { isSameThing, thingOf } from '../../../state/selection/things.ts';
+import { pointOn } from '../../../drawing/message-path.ts';
+import { isSameEntity, entityOf } from '../../../state/selection/entities.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
-import type { Line } from '../layout/lines.ts';
+import type { PictureLine } from '../layout/lines.ts';
 import { pathOf } from '../layout/routes.ts';
 import { Pill } from './pill.tsx';
 import { namesOf } from './place.ts';
 
 interface Props {
-  readonly lines: readonly Line[];
+  readonly lines: readonly PictureLine[];
   /** Drawn above the lines and below their labels. */
   readonly children: ReactNode;
 }
 
 export function LineLayer({ lines, children }: Props): ReactNode {
-  const selected = thingOf(useViewer((viewer) => viewer.selection));
-  const asLink = ({ from, to }: NonNullable<Line['link']>) => ({
-    'data-selected': isSameThing(selected, { type: 'link', from, to, both: true }) || undefined,
+  const selected = entityOf(useViewer((viewer) => viewer.selection));
+  const asLink = ({ from, to }: NonNullable<PictureLine['link']>) => ({
+    'data-selected': isSameEntity(selected, { type: 'link', from, to, both: true }) || undefined,
     'data-names': namesOf(`link:${from}-${to}`, `link:${to}-${from}`),
   });
   return (
@@ -62,7 +62,7 @@ export function LineLayer({ lines, children }: Props): ReactNode {
   );
 }
 
-export function Tip({ lane }: Pick<Line, 'lane'>): ReactNode {
-  const { x, y, heading } = spotOn(lane, 1);
+export function Tip({ lane }: Pick<PictureLine, 'lane'>): ReactNode {
+  const { x, y, heading } = pointOn(lane, 1);
   return <path d="M-8-5L-1 0L-8 5" transform={`translate(${x} ${y}) rotate(${heading})`} />;
 }

@@ -3,7 +3,7 @@
 import { useMemo, useRef, type ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
 import { messageLabel } from '../../../../projections/topics/network/message-label.ts';
-import { isRoutine, messageLook } from '../../../../projections/pictures/cluster/message-look.ts';
+import { isRoutine, messageStyle } from '../../../../projections/pictures/cluster/message-style.ts';
 import type { Tone } from '../../../../projections/pictures/cluster/parts.ts';
 import type { Flight } from '../../../../projections/state/messages.ts';
 import type { World } from '../../../../projections/state/world.ts';
@@ -11,22 +11,22 @@ import type { Micros } from '../../../../tikv/ids.ts';
 import { focusByArrows } from '../../../components/arrow-focus.ts';
 import { centreOf, mix, overlaps, type Box } from '../../../drawing/geometry.ts';
 import type { Lane } from '../../../drawing/lane-route.ts';
-import { progressOf, spotOn } from '../../../drawing/message-path.ts';
+import { progressOf, pointOn } from '../../../drawing/message-path.ts';
 import { useMessageAnimator, useVisible } from '../../../state/cluster/animation.ts';
 import { useShown } from '../../../state/cluster/live.ts';
 import { useInScene } from '../../../state/lesson/scene-store.ts';
 import { useDetached } from '../../../state/selection/detached.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
-import { useTempo } from '../../../state/cluster/tempo.ts';
-import type { Drawn, Line } from '../layout/lines.ts';
+import { useMessageVisibility } from '../../../state/cluster/message-visibility.ts';
+import type { DrawnCluster, PictureLine } from '../layout/lines.ts';
 import { labelWidth, pathOf, type Routes } from '../layout/routes.ts';
 import { Tip } from './line-layer.tsx';
 import { Pill } from './pill.tsx';
 import { Ticks } from './ticks.tsx';
 import { isBackground } from '../../../../projections/topics/network/message-kind.ts';
 
-const MOST_DRAWN = 40;
-const MOST_WORDED = 6;
+const DRAWN_MAX = 40;
+const LABELED_MAX = 6;
 const NOTHING = { key: '', flights: [] as readonly Flight[] };
 
 /** A routine message is drawn as a small tick, unless the user has interfered with it. */
@@ -41,8 +41,8 @@ function rankOf(flight: Flight): number {
   return flight.kind.includes('vote') ? 1 : 2;
 }
 
-interface Props extends Drawn {
-  readonly lines: readonly Line[];
+interface Props extends DrawnCluster {
+  readonly lines: readonly PictureLine[];
   /** The boxes of the queue counts, which no label may cover. */
   readonly counts: readonly Box[];
   readonly hasNumbers: boolean;
@@ -58,16 +58,16 @@ export function MessageLayer({
   isMeant = () => true,
 }: Props): ReactNode {
   const source = useShown();
-  const tempo = useTempo();
+  const visibility = useMessageVisibility();
   const selected = useViewer(({ selection }) =>
     selection?.type === 'message' ? selection.id : '',
   );
-  const canSelect = useDetached() === null && !tempo.playing;
+  const canSelect = useDetached() === null && !visibility.playing;
   const isInScene = useInScene();
   const open = rows.map(({ region }) => region);
   const routine = useRef<readonly Flight[]>([]);
   const { flights } = useVisible(NOTHING, (now) => {
-    const all = (tempo.messages ? source.world.flights : []).filter(
+    const all = (visibility.messages ? source.world.flights : []).filter(
       (flight) =>
         (flight.region === null || open.includes(flight.region)) &&
         // CheckLeader and reports to PD have no line to travel on, and in a lesson they would look like specks.
@@ -76,14 +76,14 @@ export function MessageLayer({
           (flight.kind.startsWith('pd') || isBackground(flight.message)) &&
           isTick(flight)
         ) &&
-        (tempo.playing || isMeant(flight)) &&
+        (visibility.playing || isMeant(flight)) &&
         progressOf(flight, now) !== null,
     );
     // While time runs, ticks bypass React. Once it stops, they can be selected like any other message.
     routine.current = all.filter(isTick);
-    const drawn = (tempo.playing ? all.filter((flight) => !isTick(flight)) : all)
+    const drawn = (visibility.playing ? all.filter((flight) => !isTick(flight)) : all)
       .toSorted((a, b) => rankOf(a) - rankOf(b))
-      .slice(0, MOST_DRAWN);
+      .slice(0, DRAWN_MAX);
     const key = drawn.map((it) => `${it.id} ${it.arrivesAt} ${it.doomed?.since}`).join();
     return { key, flights: drawn };
   });
@@ -93,9 +93,9 @@ export function MessageLayer({
   );
   const labels = [...counts, ...lines.flatMap(({ label }) => label ?? [])];
   const { marks, trails } = useMessageAnimator(
-    (now) => spotsAt(messages, now, routes, labels),
-    (spots, parts) => {
-      for (const [id, { hasWords, part }] of spots) {
+    (now) => positionsAt(messages, now, routes, labels),
+    (positions, parts) => {
+      for (const [id, { hasWords, part }] of positions) {
         parts.marks.get(id)?.toggleAttribute('data-worded', hasWords);
         const trail = parts.trails.get(id);
         trail?.setAttribute('stroke-dasharray', `${part} 2`);
@@ -105,8 +105,8 @@ export function MessageLayer({
   );
   return (
     <div onKeyDown={focusByArrows('[data-message]')}>
-      {tempo.playing && tempo.heartbeats && (
-        <Ticks flights={() => routine.current} routes={routes} speed={tempo.rate} />
+      {visibility.playing && visibility.heartbeats && (
+        <Ticks flights={() => routine.current} routes={routes} speed={visibility.rate} />
       )}
       <svg className="cluster-layer" aria-hidden={!canSelect}>
         {messages.map(
@@ -131,7 +131,7 @@ export function MessageLayer({
             {...(canSelect && {
               role: 'button',
               tabIndex: i === 0 ? 0 : -1,
-              'aria-label': spoken(flight),
+              'aria-label': ariaLabelOf(flight),
               'aria-pressed': flight.id === selected,
             })}
           >
@@ -145,7 +145,7 @@ export function MessageLayer({
   );
 }
 
-function spoken({ message: content, from, to, heldAt }: Flight): string {
+function ariaLabelOf({ message: content, from, to, heldAt }: Flight): string {
   const message = messageLabel(content);
   return heldAt === null
     ? t('{message}, {from} to {to}', { message, from, to })
@@ -169,7 +169,7 @@ function messageOf(
 ): Message | null {
   const lane = routes.between(flight.from, flight.to, flight.region);
   if (lane === null) return null;
-  const look = messageLook(world, flight);
+  const look = messageStyle(world, flight);
   const tone = flight.doomed === null ? look.tone : 'fault';
   if (isTick(flight)) return { flight, lane, tone, words: null, clear: [] };
   const message = (hasNumbers ? null : look.words) ?? messageLabel(flight.message);
@@ -177,7 +177,7 @@ function messageOf(
   return { flight, lane, tone, words, clear: routes.clearParts(lane, labelWidth(words, true)) };
 }
 
-function spotsAt(
+function positionsAt(
   messages: readonly Message[],
   now: Micros,
   routes: Routes,
@@ -185,24 +185,24 @@ function spotsAt(
 ) {
   const taken = [...labels];
   // Label each lane only once, because the chunks of a snapshot would all have the same text.
-  const said = new Map<Lane, string | null>();
-  const spots = messages.flatMap(({ flight, lane, words, clear }) => {
+  const laneLabels = new Map<Lane, string | null>();
+  const positions = messages.flatMap(({ flight, lane, words, clear }) => {
     const done = progressOf(flight, now);
     if (done === null) return [];
     const part = mix(clear[0] ?? 0, clear.at(-1) ?? 1, done);
-    const spot = spotOn(lane, part);
-    const box = routes.labelAt(spot, labelWidth(words ?? '', true));
+    const point = pointOn(lane, part);
+    const box = routes.labelAt(point, labelWidth(words ?? '', true));
     const hasWords =
       words !== null &&
-      said.get(lane) !== words &&
-      taken.length < labels.length + MOST_WORDED &&
+      laneLabels.get(lane) !== words &&
+      taken.length < labels.length + LABELED_MAX &&
       routes.isClear(box) &&
       !taken.some((other) => overlaps(other, box));
     if (hasWords) {
       taken.push(box);
-      said.set(lane, words);
+      laneLabels.set(lane, words);
     }
-    return [[flight.id, { ...(hasWords ? centreOf(box) : spot), part, hasWords }] as const];
+    return [[flight.id, { ...(hasWords ? centreOf(box) : point), part, hasWords }] as const];
   });
-  return new Map(spots);
+  return new Map(positions);
 }

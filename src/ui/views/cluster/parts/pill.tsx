@@ -1,9 +1,9 @@
 // A pill-shaped label for a message or a line, centered on its origin.
 
 import type { ReactNode } from 'react';
-import { headingOf } from '../../../drawing/geometry.ts';
+import { angleOf } from '../../../drawing/geometry.ts';
 import type { Lane } from '../../../drawing/lane-route.ts';
-import { spotOn } from '../../../drawing/message-path.ts';
+import { pointOn } from '../../../drawing/message-path.ts';
 import { LABEL_HEIGHT } from '../layout/layout.ts';
 import { labelWidth } from '../layout/routes.ts';
 
@@ -16,18 +16,18 @@ interface Props {
 export function Pill({ words, lane }: Props): ReactNode {
   const width = labelWidth(words, lane !== undefined);
   const half = LABEL_HEIGHT / 2;
-  const way = lane && { from: spotOn(lane, 0), to: spotOn(lane, 1) };
-  const side = way === undefined ? 0 : way.to.x < way.from.x ? -1 : 1;
+  const segment = lane && { from: pointOn(lane, 0), to: pointOn(lane, 1) };
+  const side = segment === undefined ? 0 : segment.to.x < segment.from.x ? -1 : 1;
   return (
     <g className="pill">
       <rect x={-width / 2} y={-half} width={width} height={LABEL_HEIGHT} rx={half} />
       <text x={-7 * side} y={5}>
         {words}
       </text>
-      {way && (
+      {segment && (
         <path
           d="M-5 0H5M1-4L5 0L1 4"
-          transform={`translate(${side * (width / 2 - half)}) rotate(${headingOf(way)})`}
+          transform={`translate(${side * (width / 2 - half)}) rotate(${angleOf(segment)})`}
         />
       )}
     </g>

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import type { Remark, Tone } from '../../../../projections/pictures/cluster/parts.ts';
 import { Icon, type IconName } from '../../../components/icon.tsx';
 
-const SIGNS: Readonly<Record<string, IconName>> = {
+const ICONS: Readonly<Record<string, IconName>> = {
   paused: 'pause',
   disk: 'disk',
   lying: 'disk',
@@ -15,13 +15,13 @@ const SIGNS: Readonly<Record<string, IconName>> = {
   destroyed: 'trash',
 };
 
-export const hasSign = ({ kind }: Remark): boolean => kind in SIGNS;
+export const hasIcon = ({ kind }: Remark): boolean => kind in ICONS;
 
 export function RemarkWords({ remark: { kind, words, tone } }: { remark: Remark }): ReactNode {
-  const sign = SIGNS[kind];
+  const icon = ICONS[kind];
   return (
     <span className="remark" data-tone={tone} data-kind={kind} title={words}>
-      {sign && <Icon name={sign} />}
+      {icon && <Icon name={icon} />}
       <span className="ellipsis">{words}</span>
     </span>
   );

@@ -5,12 +5,12 @@ import type { Bytes } from '../../../../base/bytes.ts';
 import { equalPlain } from '../../../../base/plain.ts';
 import { fitting, textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Card } from '../../../../projections/pictures/cluster/cards.ts';
+import type { CardModel } from '../../../../projections/pictures/cluster/cards.ts';
 import { asksForVotes } from '../../../../projections/topics/raft/replica-status.ts';
 import { longName, series } from '../../../../projections/state/format.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { StoreCard } from '../../../drawing/store-card.tsx';
-import { NUMBERED_LOG, type CardRoom } from '../layout/cards-layout.ts';
+import { NUMBERED_LOG, type CardSpace } from '../layout/cards-layout.ts';
 import { NOWHERE } from '../layout/layout.ts';
 import { ReplicaLog } from './replica-log.tsx';
 import { styleOf } from './place.ts';
@@ -29,9 +29,9 @@ export interface CardStyle {
 }
 
 export interface CardProps extends CardStyle {
-  readonly card: Card;
+  readonly card: CardModel;
   readonly box: Box;
-  readonly room: CardRoom;
+  readonly room: CardSpace;
   /** The boxes of the card's tiles, relative to its corner. */
   readonly places: readonly Box[];
   readonly column: number;

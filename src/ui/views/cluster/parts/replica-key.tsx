@@ -4,7 +4,7 @@ import { createContext, use, type ReactNode } from 'react';
 import { printable } from '../../../../base/printable.ts';
 import { codeWidth, textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Tile } from '../../../../projections/pictures/cluster/cards.ts';
+import type { TileModel } from '../../../../projections/pictures/cluster/cards.ts';
 import type { KeyState } from '../../../../projections/pictures/cluster/parts.ts';
 import { shortKey } from '../../../../projections/pictures/cluster/rows.ts';
 import {
@@ -26,7 +26,7 @@ import type * as Faces from './topic-faces.tsx';
 export const TopicFaces = createContext<typeof Faces | null>(null);
 
 interface Props {
-  readonly tile: Tile;
+  readonly tile: TileModel;
   /** Relative to the card's corner. */
   readonly box: Box;
   readonly namesOwner: boolean;
@@ -49,9 +49,9 @@ const MARKS: Readonly<Record<KeyState, string>> = {
 };
 
 /** Describes the progress of a write that is still only in the log. */
-function placeWords({ state, fate, isCalm }: Tile): string[] {
+function placeWords({ state, outcome, isCalm }: TileModel): string[] {
   if (isCalm || (state !== 'disk' && state !== 'memory')) return [];
-  return [fate === 'doomed' ? t('not committed') : STATE_WORDS[state]()];
+  return [outcome === 'doomed' ? t('not committed') : STATE_WORDS[state]()];
 }
 
 function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
@@ -123,12 +123,12 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
   );
 }
 
-export function ReplicaKey(given: Props): ReactNode {
+export function ReplicaKey(rawProps: Props): ReactNode {
   // Showing how a read treats the lock would give away the total that it returns.
-  const isSecret = useIsAhead('mark:total') && given.tile.isNextRead === true;
+  const isSecret = useIsAhead('mark:total') && rawProps.tile.isNextRead === true;
   const props = isSecret
-    ? { ...given, tile: { ...given.tile, isNextRead: false, news: [t('still locked')] } }
-    : given;
+    ? { ...rawProps, tile: { ...rawProps.tile, isNextRead: false, news: [t('still locked')] } }
+    : rawProps;
   const { tile, box, isSelected, isAfterSplit, isSmall } = props;
   const { key, space, state, next, lock, owner, print } = tile;
   const waiting = lock && next !== undefined ? `→${nextWords(next)}` : undefined;
@@ -137,7 +137,7 @@ export function ReplicaKey(given: Props): ReactNode {
   const isLarge = print
     ? box.height >= (box.width < 140 ? 46 : 50)
     : tile.emphasis === 'strong' && box.width >= 170 && box.height >= 64 && tile.instead === null;
-  const isOpen = lock && tile.fate !== null;
+  const isOpen = lock && tile.outcome !== null;
   const padlock = { isPrimary: lock?.isPrimary, isLogged: tile.isLockLogged, isOpen };
   const faces = use(TopicFaces);
   const Face = (isSmall ? faces?.SmallFace : isLarge ? faces?.PrintedFace : null) ?? UsualFace;
@@ -158,7 +158,7 @@ export function ReplicaKey(given: Props): ReactNode {
         title={`${spokenTile(tile)} ${waiting ?? ''}`.trim()}
         data-key={key}
         data-space={space}
-        data-mark={tile.fate === 'decided' ? 'decided' : MARKS[state]}
+        data-mark={tile.outcome === 'decided' ? 'decided' : MARKS[state]}
         data-names={namesOf(
           `key:${key}`,
           tile.decides && 'mark:primary',
@@ -167,7 +167,7 @@ export function ReplicaKey(given: Props): ReactNode {
           isRecord && 'mark:records',
         )}
         data-record={isRecord ? print.kind : undefined}
-        data-fate={tile.fate ?? undefined}
+        data-result={tile.outcome ?? undefined}
         data-calm={tile.isCalm}
         data-quiet={tile.emphasis === 'weak' || undefined}
         data-low={box.height < LOW_TILE || undefined}

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import { lengthInLetters } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Card } from '../../../../projections/pictures/cluster/cards.ts';
+import type { CardModel } from '../../../../projections/pictures/cluster/cards.ts';
 import { STATE_WORDS } from '../../../../projections/topics/raft/entry-state-words.ts';
 import { series } from '../../../../projections/state/format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
@@ -13,7 +13,7 @@ import { namesOf } from './place.ts';
 
 interface Props {
   readonly store: NodeId;
-  readonly cells: Card['log'];
+  readonly cells: CardModel['log'];
   /** If the height is 0, the cells are drawn as marks in the card's header. */
   readonly height: number;
 }

@@ -2,22 +2,22 @@
 
 import type { ComponentType, ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
-import type { Card, OpenRow } from '../../../../projections/pictures/cluster/cards.ts';
+import type { CardModel, OpenRow } from '../../../../projections/pictures/cluster/cards.ts';
 import type { Remark } from '../../../../projections/pictures/cluster/parts.ts';
 import { rowAt } from '../../../../projections/pictures/cluster/rows.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
-import { cardRoom } from '../layout/cards-layout.ts';
+import { cardSpace } from '../layout/cards-layout.ts';
 import { tileIds } from '../layout/glide.ts';
 import { boxIn, idOf } from '../layout/layout.ts';
-import type { Drawn } from '../layout/lines.ts';
+import type { DrawnCluster } from '../layout/lines.ts';
 import { nameBox } from '../layout/routes.ts';
 import { ReplicaCard, type CardProps, type CardStyle } from './replica-card.tsx';
 import { RowName, type RowNameProps } from './row-name.tsx';
-import { StoreHeads, useHeads, useSelectedNode } from './stores.tsx';
+import { StoreHeaders, useStoreHeaders, useSelectedNode } from './store-frames.tsx';
 
-interface Props extends Drawn {
+interface Props extends DrawnCluster {
   readonly look: CardStyle;
   readonly hidesRegion?: boolean;
   /** Under traffic, these components replace the usual cards and row names. */
@@ -35,17 +35,17 @@ export function ReplicaTable(props: Props): ReactNode {
   const { RateCard: Cell = ReplicaCard, RateRowName: Name = RowName } = props.traffic ?? {};
   const isWhole = overview.scope === 'cluster';
   const { plan, boxes, cards } = layout;
-  const heads = useHeads(props, props.costs);
+  const heads = useStoreHeaders(props, props.costs);
   const store = useSelectedNode();
   const region = useViewer((viewer) => viewer.region);
-  const cardsOf = ({ startKey }: OpenRow): Card[] =>
+  const cardsOf = ({ startKey }: OpenRow): CardModel[] =>
     plan.stores.flatMap((it) =>
       cards.filter((card) => card.store === it && card.startKey === startKey),
     );
-  const cell = (card: Card): ReactNode => {
+  const cell = (card: CardModel): ReactNode => {
     const box = boxIn(boxes, idOf.card(card));
     const inside = (tile: Box): Box => ({ ...tile, x: tile.x - box.x - 1, y: tile.y - box.y - 1 });
-    const room = cardRoom(plan, card.store);
+    const room = cardSpace(plan, card.store);
     const name = plan.shape === 'ring' && heads.find(({ node }) => node === card.store);
     return (
       <Cell
@@ -74,7 +74,7 @@ export function ReplicaTable(props: Props): ReactNode {
         <span className="unseen" role="columnheader" aria-colindex={1}>
           {t('Keys')}
         </span>
-        <StoreHeads {...props} heads={heads} />
+        <StoreHeaders {...props} heads={heads} />
       </div>
       {rows.map((row) => (
         <div key={row.startKey} role="row" aria-rowindex={rowAt(overview.rows, row.startKey) + 2}>

@@ -74,9 +74,9 @@ function MoreKeys({ words, region }: { words: string; region: RegionId | null })
   );
 }
 
-export function RowName({ row, remark: given, box, isNamed }: RowNameProps): ReactNode {
+export function RowName({ row, remark: rawRemark, box, isNamed }: RowNameProps): ReactNode {
   const { region, size } = row;
-  const remark = size && given?.kind === 'filling' ? undefined : given;
+  const remark = size && rawRemark?.kind === 'filling' ? undefined : rawRemark;
   const isSelected = useIsRegionSelected(region);
   const isFixed = useIsFixed();
   const isInline = box.width > 200;

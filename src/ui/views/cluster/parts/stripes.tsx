@@ -5,22 +5,26 @@ import { equalPlain } from '../../../../base/plain.ts';
 import { fitting } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Remark, Tone } from '../../../../projections/pictures/cluster/parts.ts';
-import { borderText, type Row, rowNames } from '../../../../projections/pictures/cluster/rows.ts';
+import {
+  borderText,
+  type RangeRow,
+  rowNames,
+} from '../../../../projections/pictures/cluster/rows.ts';
 import type { ReplicaStatus } from '../../../../projections/topics/raft/replica-status.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { boxIn, clamp, idOf } from '../layout/layout.ts';
-import type { Drawn } from '../layout/lines.ts';
+import type { DrawnCluster } from '../layout/lines.ts';
 import { styleOf } from './place.ts';
 
 export interface ClosedRow {
-  readonly row: Row;
+  readonly row: RangeRow;
   readonly index: number;
   readonly box: Box;
 }
 
-export const closedRows = ({ overview, rows, layout }: Drawn): ClosedRow[] =>
+export const closedRows = ({ overview, rows, layout }: DrawnCluster): ClosedRow[] =>
   overview.rows.flatMap((row, index) => {
     const box = layout.boxes.get(idOf.row(row.startKey));
     const isOpen = rows.some(({ startKey }) => startKey === row.startKey);
@@ -43,7 +47,7 @@ const FLAGS: Readonly<Partial<Record<Tone, string>>> = {
   fault: '--fault',
 };
 
-interface Props extends Drawn {
+interface Props extends DrawnCluster {
   readonly remarks: Readonly<Record<RegionId, Remark>>;
 }
 

@@ -8,14 +8,14 @@ import type { Flight } from '../../../../projections/state/messages.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import { useReducedMotion } from '../../../components/use-size.ts';
 import type { Lane } from '../../../drawing/lane-route.ts';
-import { endOf, remainsOf, spotOn } from '../../../drawing/message-path.ts';
+import { endFractionOf, timeLeftOf, pointOn } from '../../../drawing/message-path.ts';
 import { useMotion } from '../../../state/cluster/animation.ts';
-import { isCoasting } from '../../../state/cluster/frame-loop.ts';
+import { isIdling } from '../../../state/cluster/frame-loop.ts';
 import { useDetached } from '../../../state/selection/detached.ts';
 import type { Routes } from '../layout/routes.ts';
 import { wallClock } from '../../../clock/wall-clock.ts';
 
-const MOST_TICKS = 24;
+const TICKS_MAX = 24;
 /** A tick that drifts further than this from the moment shown is resynchronized. */
 const DRIFT_MS = 300;
 /** All ticks step at the same instants, so that the screen changes only 30 times a second. */
@@ -40,7 +40,7 @@ interface Trip {
 export function Ticks({ flights, routes, speed }: Props): ReactNode {
   const pool = useRef<HTMLDivElement>(null);
   const [ticks] = useState(() => new Map<Element, { trip: Trip; animation: Animation }>());
-  const isCalm = useReducedMotion();
+  const isReduced = useReducedMotion();
   const isLive = useDetached() === null;
   useMotion((now) => {
     const trips = new Map(flights().map((flight) => [flight.id, tripOf(flight, routes, speed)]));
@@ -55,13 +55,13 @@ export function Ticks({ flights, routes, speed }: Props): ReactNode {
       const element = [...(pool.current?.children ?? [])].find((it) => !ticks.has(it));
       if (element) ticks.set(element, { trip, animation: animate(element, trip) });
     }
-    const runs = isLive && isCoasting() && !isCalm;
+    const runs = isLive && isIdling() && !isReduced;
     for (const { trip, animation } of ticks.values())
-      steer(animation, (1000 * (now - trip.sentAt)) / speed, runs);
+      syncAnimation(animation, (1000 * (now - trip.sentAt)) / speed, runs);
   });
   return (
     <div ref={pool} className="cluster-ticks">
-      {range(MOST_TICKS).map((i) => (
+      {range(TICKS_MAX).map((i) => (
         <i key={i} />
       ))}
     </div>
@@ -71,15 +71,15 @@ export function Ticks({ flights, routes, speed }: Props): ReactNode {
 function tripOf(flight: Flight, routes: Routes, speed: Micros): Trip | null {
   const { id, from, to, region, sentAt } = flight;
   const lane = routes.between(from, to, region);
-  const steps = Math.ceil((1000 * remainsOf(flight, sentAt)) / speed / STEP_MS) || 1;
-  return lane && { id, lane, end: endOf(flight), sentAt, steps };
+  const steps = Math.ceil((1000 * timeLeftOf(flight, sentAt)) / speed / STEP_MS) || 1;
+  return lane && { id, lane, end: endFractionOf(flight), sentAt, steps };
 }
 
 function animate(element: Element, { lane, end, steps }: Trip): Animation {
   const pieces = lane.length > 2 ? 24 : 1;
   let turn = 0;
   const transform = range(pieces + 1).map((i) => {
-    const { x, y, heading } = spotOn(lane, (end * i) / pieces);
+    const { x, y, heading } = pointOn(lane, (end * i) / pieces);
     // A tick looks the same upside down, so it rotates by the smallest angle.
     turn = heading + 180 * Math.round((turn - heading) / 180);
     // Untranslated: this is CSS.
@@ -89,7 +89,7 @@ function animate(element: Element, { lane, end, steps }: Trip): Animation {
   return element.animate({ transform }, { duration: steps * STEP_MS, easing: `steps(${steps})` });
 }
 
-function steer(animation: Animation, due: number, runs: boolean): void {
+function syncAnimation(animation: Animation, due: number, runs: boolean): void {
   if (!runs) {
     animation.pause();
     animation.currentTime = due;

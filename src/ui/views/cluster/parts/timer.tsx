@@ -5,7 +5,7 @@ import { fitting } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import {
   timeLeft,
-  type Card,
+  type CardModel,
   type TimeLeft,
 } from '../../../../projections/pictures/cluster/cards.ts';
 import { setText } from '../../../drawing/set-changed.ts';
@@ -14,7 +14,7 @@ import { keepSmooth } from '../../../state/cluster/frame-loop.ts';
 import { useShown } from '../../../state/cluster/live.ts';
 
 interface Props {
-  readonly card: Card;
+  readonly card: CardModel;
   readonly isAlways: boolean;
   /** The width available for the text. */
   readonly room: number;

@@ -9,7 +9,7 @@ import {
   textWidth,
 } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Tile } from '../../../../projections/pictures/cluster/cards.ts';
+import type { TileModel } from '../../../../projections/pictures/cluster/cards.ts';
 import { shortKey } from '../../../../projections/pictures/cluster/rows.ts';
 import { valuesOf } from '../../../../projections/pictures/cluster/tile-words.ts';
 import { shown } from '../../../../projections/state/format.ts';
@@ -19,7 +19,7 @@ import { clamp } from '../layout/layout.ts';
 import { CUT_HEIGHT } from '../layout/topic-tiles.ts';
 
 interface Props {
-  readonly tile: Tile;
+  readonly tile: TileModel;
   readonly box: Box;
 }
 

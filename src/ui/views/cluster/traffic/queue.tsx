@@ -48,7 +48,7 @@ interface Props {
   readonly isLaneTaken: boolean;
 }
 
-interface Arranged {
+interface QueueLayout {
   readonly pile: Pile;
   readonly queueLabel: string | null;
   readonly keyLabel: string | null;
@@ -56,7 +56,7 @@ interface Arranged {
 }
 
 /** Both counts fit beside a pile, but only the larger one fits above it. A key's label may take two lines. */
-function arranged({ box, queued, keyWaits, hasMargin, isLaneTaken }: Props): Arranged {
+function queueLayoutOf({ box, queued, keyWaits, hasMargin, isLaneTaken }: Props): QueueLayout {
   const count = queued + keyWaits.count;
   const middle = box.width / 2;
   const isBeside = isCountBeside(hasMargin, box);
@@ -93,7 +93,7 @@ function arranged({ box, queued, keyWaits, hasMargin, isLaneTaken }: Props): Arr
 
 export const Queue = memo(function Queue(props: Props): ReactNode {
   const { store, box, queued, keyWaits } = props;
-  const { pile, queueLabel, keyLabel, place } = arranged(props);
+  const { pile, queueLabel, keyLabel, place } = queueLayoutOf(props);
   const hasTool = useViewer(({ tool }) => tool !== null);
   const isLabeled = queueLabel !== null || keyLabel !== null;
   const points = pile.dots.map(({ x, y }) => ({ x: box.width / 2 + x, y: box.height + y }));

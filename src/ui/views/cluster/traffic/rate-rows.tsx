@@ -31,11 +31,11 @@ export const RateCard = memo(function RateCard(props: CardProps): ReactNode {
   // The color already shows the role, so the rate wins if only one of them fits.
   const last = shortest === '' ? role : '';
   // A short row has no room for the label on the snapshot's arrow.
-  const news =
+  const details =
     snapshotFrom && !isHigh
       ? [t('Snapshot from {store}', { store: nodeName(snapshotFrom) }), t('snapshot')]
       : notes.slice(0, 1).map((note) => `${role} · ${note}`);
-  const head = fitting([...news, role, last], 14, beside(shortest));
+  const head = fitting([...details, role, last], 14, beside(shortest));
   const rate = fitting(isHigh ? rates : rates.slice(-2), size, beside(head));
   return (
     <StoreCard

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
-import { useSelectedNode } from '../parts/stores.tsx';
+import { useSelectedNode } from '../parts/store-frames.tsx';
 
 interface Props {
   readonly client: NodeId;

@@ -14,9 +14,9 @@ import {
 import { FULL } from '../../../../projections/state/bottleneck.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../drawing/geometry.ts';
-import { around } from '../layout/glide.ts';
+import { boundingBox } from '../layout/glide.ts';
 import { boxIn, LABEL_HEIGHT, marginOf } from '../layout/layout.ts';
-import type { Drawn } from '../layout/lines.ts';
+import type { DrawnCluster } from '../layout/lines.ts';
 import { styleOf } from '../parts/place.ts';
 import { isCountBeside, LONG, Queue } from './queue.tsx';
 import { NOTE, PILE, queueId } from './traffic-layout.ts';
@@ -24,11 +24,11 @@ import { NOTE, PILE, queueId } from './traffic-layout.ts';
 export function StoreLoads({
   overview: { traffic, faults },
   layout: { plan, boxes },
-}: Drawn): ReactNode {
+}: DrawnCluster): ReactNode {
   if (!traffic?.cost) return null;
   const x = marginOf(plan.width);
-  const queues = around(plan.stores.map((store) => boxIn(boxes, queueId(store))));
-  const stores = around(plan.stores.map((store) => boxIn(boxes, store)));
+  const queues = boundingBox(plan.stores.map((store) => boxIn(boxes, queueId(store))));
+  const stores = boundingBox(plan.stores.map((store) => boxIn(boxes, store)));
   const width = plan.width - 2 * x - plan.gutter;
   const note = { x: x + plan.gutter, y: stores.y + stores.height, width, height: NOTE };
   const longest = Math.max(...Object.values(traffic.stores).map(({ waiting }) => waiting));
@@ -65,7 +65,10 @@ export function StoreLoads({
  * Returns the areas that message labels must avoid. A count extends into the space where messages are drawn if it is
  * above its pile, or if it names a key and so may take two lines.
  */
-export const countBoxes = ({ overview: { traffic }, layout: { plan, boxes } }: Drawn): Box[] =>
+export const countBoxes = ({
+  overview: { traffic },
+  layout: { plan, boxes },
+}: DrawnCluster): Box[] =>
   plan.stores.flatMap((store) => {
     const box = boxes.get(queueId(store));
     const own = traffic?.stores[store];

@@ -5,20 +5,20 @@ import { t } from '../../../../language/translate.ts';
 import { senderWords } from '../../../../projections/pictures/cluster/traffic/traffic-words.ts';
 import { nodeName, series } from '../../../../projections/state/format.ts';
 import { PD_NODE } from '../../../../tikv/ids.ts';
-import { later } from '../../../components/later.ts';
+import { lazily } from '../../../components/lazy-component.ts';
 import { Loading } from '../../../components/loading.tsx';
 import { StoreCard } from '../../../drawing/store-card.tsx';
 import { boxIn, isNarrow } from '../layout/layout.ts';
-import type { Drawn } from '../layout/lines.ts';
+import type { DrawnCluster } from '../layout/lines.ts';
 import { namesOf, styleOf } from '../parts/place.ts';
-import { useSelectedNode } from '../parts/stores.tsx';
+import { useSelectedNode } from '../parts/store-frames.tsx';
 import { SenderName } from './sender-name.tsx';
 import { Skipped } from './skipped.tsx';
 import { controlLines } from './traffic-layout.ts';
 
-const TrafficControls = later(() => import('./traffic-controls.tsx'), 'TrafficControls');
+const TrafficControls = lazily(() => import('./traffic-controls.tsx'), 'TrafficControls');
 
-type Props = Drawn & { readonly canSteer: boolean };
+type Props = DrawnCluster & { readonly canSteer: boolean };
 
 export function TrafficActors(props: Props): ReactNode {
   const { clients, pd } = props.overview;

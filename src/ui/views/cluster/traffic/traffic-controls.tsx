@@ -3,7 +3,7 @@
 import { memo, useEffect, useRef, useState, type ReactNode } from 'react';
 import { equalPlain } from '../../../../base/plain.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Sender } from '../../../../projections/pictures/cluster/traffic-picture.ts';
+import type { TrafficSender } from '../../../../projections/pictures/cluster/traffic-picture.ts';
 import { senderWords } from '../../../../projections/pictures/cluster/traffic/traffic-words.ts';
 import { RATE_MAX, type Load } from '../../../../tikv/client/load.ts';
 import { trafficOptions } from '../../../../tikv/client/traffic.ts';
@@ -12,7 +12,7 @@ import { postpone } from '../../../clock/timers.ts';
 import type { Cancel } from '../../../clock/wall-clock.ts';
 import { Button } from '../../../components/button.tsx';
 import { Slider } from '../../../components/slider.tsx';
-import { Window } from '../../../components/window.tsx';
+import { Modal } from '../../../components/modal.tsx';
 import { useLive } from '../../../state/cluster/live.ts';
 import { changedLoad } from '../../../../projections/topics/traffic/changed-load.ts';
 import { SenderName } from './sender-name.tsx';
@@ -20,11 +20,11 @@ import { Skipped } from './skipped.tsx';
 
 const RATE_STEP = 10;
 /** A rate set with the arrow keys is applied after this long without a key press. */
-const KEYS_REST_MS = 600;
+const KEYS_DEBOUNCE_MS = 600;
 /** The picture shows a command's effect within this time. */
 const SHOWN_MS = 1000;
 
-interface Props extends Sender {
+interface Props extends TrafficSender {
   readonly load: Load;
   /** If this is 0, the controls open in a bottom sheet. */
   readonly lines: number;
@@ -33,35 +33,35 @@ interface Props extends Sender {
 type Change = (change: Partial<Load>) => void;
 
 /** Shows a change optimistically, so that the next one builds on it even if the cluster has not responded yet. */
-function useAsked({ client, load, isRunning }: Props): [Load, Change] {
+function usePendingLoad({ client, load, isRunning }: Props): [Load, Change] {
   const { session } = useLive();
-  const [asked, setAsked] = useState<Load | null>(null);
-  if (asked !== null && isRunning && equalPlain(asked, load)) setAsked(null);
-  const give = async (next: Load): Promise<void> => {
-    setAsked(next);
+  const [pending, setPending] = useState<Load | null>(null);
+  if (pending !== null && isRunning && equalPlain(pending, load)) setPending(null);
+  const issue = async (next: Load): Promise<void> => {
+    setPending(next);
     await act(session, { type: 'load', client, load: next });
     // Clear the pending load after a timeout, because a refused one never arrives.
-    postpone(SHOWN_MS, () => setAsked((newest) => (newest === next ? null : newest)));
+    postpone(SHOWN_MS, () => setPending((newest) => (newest === next ? null : newest)));
   };
-  return [asked ?? load, (change) => void give(changedLoad(asked ?? load, change))];
+  return [pending ?? load, (change) => void issue(changedLoad(pending ?? load, change))];
 }
 
 export const TrafficControls = memo(function TrafficControls(props: Props): ReactNode {
   const { client, isRunning, skipped, lines } = props;
   const { session } = useLive();
-  const [load, change] = useAsked(props);
+  const [load, change] = usePendingLoad(props);
   const [isOpen, setOpen] = useState(false);
-  const [brief, whole] = isRunning
+  const [shortLabel, fullLabel] = isRunning
     ? [t('Stop'), t('Stop the traffic')]
     : [t('Start'), t('Start the traffic')];
   const power = (
     <Button
       look={isRunning ? 'small' : 'primary small'}
       className="traffic-power"
-      aria-label={whole}
+      aria-label={fullLabel}
       onClick={() => (isRunning ? void act(session, { type: 'load-stop', client }) : change({}))}
     >
-      {isOpen ? whole : brief}
+      {isOpen ? fullLabel : shortLabel}
     </Button>
   );
   const fields = (
@@ -96,7 +96,7 @@ export const TrafficControls = memo(function TrafficControls(props: Props): Reac
       ) : (
         power
       )}
-      <Window
+      <Modal
         open={isOpen}
         onClose={() => setOpen(false)}
         title={isRunning ? t('Clients want') : t('Clients sent')}
@@ -106,7 +106,7 @@ export const TrafficControls = memo(function TrafficControls(props: Props): Reac
           {fields}
           {power}
         </div>
-      </Window>
+      </Modal>
     </>
   );
 }, equalPlain);
@@ -134,7 +134,7 @@ function Rate({ rate, change, children }: RateProps): ReactNode {
   };
   const rest = (): void => {
     cancelRest.current?.();
-    cancelRest.current = postpone(KEYS_REST_MS, release);
+    cancelRest.current = postpone(KEYS_DEBOUNCE_MS, release);
   };
   const says = t('{rate} a second', { rate: held ?? rate });
   return (

@@ -41,11 +41,11 @@ test('six stores and six Regions fit a laptop with open rows, and nothing overla
     await runAll(lab, [...lines, 'wait 1s']);
     expect(planOf(lab.world), lines[0]).toMatchObject({ ...LAPTOP, open });
     for (const size of [LAPTOP, PHONE]) {
-      const things = [...planOf(lab.world, size).boxes].filter(
+      const entities = [...planOf(lab.world, size).boxes].filter(
         ([id]) => !id.startsWith(idOf.row('')),
       );
-      const covered = things.filter(([id, box]) =>
-        things.some(([other, its]) => other !== id && overlaps(box, its)),
+      const covered = entities.filter(([id, box]) =>
+        entities.some(([other, its]) => other !== id && overlaps(box, its)),
       );
       expect(covered, lines[0]).toEqual([]);
     }

@@ -3,7 +3,7 @@
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
-import type { Row } from '../../../../projections/pictures/cluster/rows.ts';
+import type { RangeRow } from '../../../../projections/pictures/cluster/rows.ts';
 import type { Load } from '../../../../tikv/client/load.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import type { Box, Point } from '../../../drawing/geometry.ts';
@@ -17,14 +17,14 @@ import {
   LABEL_HEIGHT,
   marginOf,
   type ActorsPlan,
-  type Plan,
-  type Room,
+  type PicturePlan,
+  type LayoutSpace,
 } from '../layout/layout.ts';
 
 /** A pill fits in a lane or under a row of this height. */
 export const PILL_LANE = LABEL_HEIGHT + 4;
 const ROW = { lowest: 26, usual: 35, withLane: 60 + PILL_LANE, highest: 120 + PILL_LANE };
-const FINGER = 44;
+const TOUCH_TARGET = 44;
 /** The width that the picture's title and links take up in the first line. */
 const CORNER = 330;
 export const NOTE = 22;
@@ -41,26 +41,26 @@ export function controlLines(width: number, load: Load | null): number {
 export const queueId = (store: NodeId): string => `queue/${store}`;
 
 /** PD and the clients other than the sender. A phone shows them only when they have something to report. */
-function othersOf({ clients, pd, faults }: Overview, { width, canSteer }: Room): NodeId[] {
+function othersOf({ clients, pd, faults }: Overview, { width, canSteer }: LayoutSpace): NodeId[] {
   const members = pd === null ? [] : pd.members.length > 0 ? pd.members : [pd];
   const all = [...clients, ...members];
   // A picture without controls belongs to a lesson, which has already decided whether to include PD.
-  const isNews =
+  const isRelevant =
     (!canSteer && pd !== null) ||
     clients.some(({ steps }) => steps.length > 0) ||
     all.some(
       ({ node, status }) => status !== 'up' || faults.some((it) => [it.from, it.to].includes(node)),
     );
-  return isNews || !isNarrow(width) ? all.map(({ node }) => node) : [];
+  return isRelevant || !isNarrow(width) ? all.map(({ node }) => node) : [];
 }
 
-function planActors(overview: Overview, size: Room): ActorsPlan {
+function planActors(overview: Overview, size: LayoutSpace): ActorsPlan {
   const narrow = isNarrow(size.width);
   const x = marginOf(size.width);
   const width = size.width - 2 * x;
   const others = othersOf(overview, size);
   const pitch = Math.min(380, (width + 4 - (size.hasCorner ? CORNER : 0)) / others.length);
-  const line = narrow ? FINGER : 26;
+  const line = narrow ? TOUCH_TARGET : 26;
   let left = x + width + 4;
   const boxes = others.toReversed().map((node): [string, Box] => {
     const isIdle = overview.clients.some((it) => it.node === node && it.steps.length === 0);
@@ -80,7 +80,7 @@ function planActors(overview: Overview, size: Room): ActorsPlan {
   return { boxes: [...boxes, [sender.client, { x, y, width, height }]], bottom: y + height };
 }
 
-function frameOf(overview: Overview, size: Room) {
+function frameOf(overview: Overview, size: LayoutSpace) {
   const { groupedBy, faults, rows, traffic } = overview;
   const narrow = isNarrow(size.width);
   // The clients' card spans all zones, so their frames hold only stores.
@@ -88,16 +88,16 @@ function frameOf(overview: Overview, size: Room) {
   const spread =
     groupedBy === 'zone' && size.spreadZones
       ? size.spreadZones({ ...overview, groups }, size)
-      : spreadStores(overview, size, narrow ? FINGER : undefined);
+      : spreadStores(overview, size, narrow ? TOUCH_TARGET : undefined);
   const actors = planActors(overview, size);
   const hasCosts = Boolean(traffic?.cost);
   // Beside a lesson's text, a phone keeps only enough room for a queue's count.
   const lane = faults.length > 0 ? PILL_LANE + 10 : size.height < 300 ? 18 : PILL_LANE;
   const storeHead = hasCosts ? 62 : 48;
-  const foot = 6 + (hasCosts ? NOTE : 4);
+  const footer = 6 + (hasCosts ? NOTE : 4);
   const spaces = new Set(rows.flatMap(({ space }) => space ?? [])).size;
   const above = actors.bottom + lane + spread.caption;
-  const free = size.height - above - storeHead - foot - spaces * CAPTION;
+  const free = size.height - above - storeHead - footer - spaces * CAPTION;
   const name = spread.gutter === 0 ? LABEL_HEIGHT + 2 : 0;
   const queue = hasCosts
     ? clamp(narrow && lane >= PILL_LANE ? 32 : 24, free - rows.length * (ROW.usual + name), PILE)
@@ -108,7 +108,7 @@ function frameOf(overview: Overview, size: Room) {
     top: above + queue,
     queue,
     storeHead,
-    foot,
+    foot: footer,
     laneY: actors.bottom + lane / 2,
     name,
     room: free - queue,
@@ -116,7 +116,7 @@ function frameOf(overview: Overview, size: Room) {
 }
 
 /** All rows are open if they fit. Otherwise only the `chosen` ones open, so that no row moves on its own. */
-export function rowsThatFit(overview: Overview, size: Room, chosen: number): number {
+export function rowsThatFit(overview: Overview, size: LayoutSpace, chosen: number): number {
   const { room, name } = frameOf(overview, size);
   const count = overview.rows.length;
   if (count === 1 || count * (ROW.lowest + name) <= room) return count;
@@ -125,10 +125,10 @@ export function rowsThatFit(overview: Overview, size: Room, chosen: number): num
 
 export function planTraffic(
   overview: Overview,
-  size: Room,
-  rows: readonly Row[],
+  size: LayoutSpace,
+  rows: readonly RangeRow[],
   open: readonly Bytes[],
-): Plan {
+): PicturePlan {
   const frame = frameOf(overview, size);
   const { column, room, name, queue, caption } = frame;
   const closed = rows.length - open.length;
@@ -136,7 +136,7 @@ export function planTraffic(
   const row = clamp(ROW.lowest, share, ROW.highest);
   const gap = row >= ROW.withLane ? PILL_LANE : clamp(2, row - 28, 6);
   const spare = Math.max(Math.min(40, 5 * closed), room - open.length * (row + name));
-  const stripe = Math.min(FINGER, spare / Math.max(1, closed));
+  const stripe = Math.min(TOUCH_TARGET, spare / Math.max(1, closed));
   const { boxes, stores, bottom } = placeRows({ ...overview, rows }, size, frame, (startKey) =>
     open.includes(startKey) ? row + name : stripe,
   );

@@ -1,20 +1,20 @@
 // Computes the lines that differ under traffic: the clients' links drop straight to the stores, and the line joining a
 // short row's replicas runs behind its cards.
 
-import { joins } from '../../../../projections/pictures/cluster/columns.ts';
+import { connects } from '../../../../projections/pictures/cluster/columns.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { boxIn, idOf } from '../layout/layout.ts';
-import { linesOf, type Drawn, type Line } from '../layout/lines.ts';
+import { pictureLinesOf, type DrawnCluster, type PictureLine } from '../layout/lines.ts';
 import { topOf, type Routes } from '../layout/routes.ts';
 import { PILL_LANE } from './traffic-layout.ts';
 
-export const trafficLines: typeof linesOf = (usual, ...rest) => {
+export const trafficLines: typeof pictureLinesOf = (usual, ...rest) => {
   const drawn = { ...usual, routes: trafficRoutes(usual) };
-  return [...feedLines(drawn), ...linesOf(drawn, ...rest)];
+  return [...feedLines(drawn), ...pictureLinesOf(drawn, ...rest)];
 };
 
 /** These routes are only for lines. Messages keep the usual paths, where they cover no rate. */
-function trafficRoutes({ overview, rows, layout, routes: usual }: Drawn): Routes {
+function trafficRoutes({ overview, rows, layout, routes: usual }: DrawnCluster): Routes {
   const { plan, boxes } = layout;
   const sender = overview.traffic?.sender?.client;
   const isStore = (node: NodeId): boolean => plan.stores.includes(node);
@@ -24,8 +24,8 @@ function trafficRoutes({ overview, rows, layout, routes: usual }: Drawn): Routes
       const [client, store] = isStore(from) ? [to, from] : [from, to];
       if (client !== sender || !isStore(store)) return usual.link(from, to);
       const { y, height } = boxIn(boxes, client);
-      const door = topOf(boxIn(boxes, store));
-      const lane = [{ x: door.x, y: y + height }, door];
+      const end = topOf(boxIn(boxes, store));
+      const lane = [{ x: end.x, y: y + height }, end];
       return from === client ? lane : lane.toReversed();
     },
     between(from, to, region) {
@@ -49,16 +49,16 @@ function trafficRoutes({ overview, rows, layout, routes: usual }: Drawn): Routes
 }
 
 /** A link is solid while it carries requests. A faulty link is drawn as its fault instead. */
-function feedLines({ overview, layout, routes }: Drawn): Line[] {
+function feedLines({ overview, layout, routes }: DrawnCluster): PictureLine[] {
   const { traffic, faults, groups, groupedBy } = overview;
   const from = traffic?.sender?.client;
   if (from === undefined) return [];
-  return layout.plan.stores.flatMap((to): Line | [] => {
+  return layout.plan.stores.flatMap((to): PictureLine | [] => {
     const lane = routes.link(from, to);
     const isApart =
       groupedBy === 'side' &&
       groups.some(({ stores, actors }) => stores.includes(to) && !actors?.includes(from));
-    if (lane === null || isApart || faults.some((it) => joins(it, from, to))) return [];
+    if (lane === null || isApart || faults.some((it) => connects(it, from, to))) return [];
     const { served = 0, waiting = 0, refused = 0 } = traffic?.stores[to] ?? {};
     const isDashed = served + waiting + refused === 0;
     const tone = isDashed ? 'plain' : 'replication';

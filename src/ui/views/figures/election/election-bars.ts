@@ -4,31 +4,34 @@ import { t } from '../../../../language/translate.ts';
 import { requestWords } from '../../../../projections/topics/clients/request-words.ts';
 import type {
   ElectionFacts,
-  Elector,
-  Request,
+  ElectionStore,
+  RequestBar,
 } from '../../../../projections/pictures/figures/election/election-facts.ts';
-import type { Span, Wait } from '../../../../projections/pictures/figures/election/timer-spans.ts';
+import type {
+  TimerSpan,
+  TimerWait,
+} from '../../../../projections/pictures/figures/election/timer-spans.ts';
 import { duration } from '../../../../projections/state/format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import type { DrawingProps } from '../kit/drawing.ts';
-import type { Bar } from '../kit/lanes-layout.ts';
+import type { LaneBar } from '../kit/lanes-layout.ts';
 
 export type ElectionProps = DrawingProps<ElectionFacts>;
 
-type Looks = Omit<Bar, 'key' | 'from' | 'to'>;
+type BarStyle = Omit<LaneBar, 'key' | 'from' | 'to'>;
 
 /** A shorter wait is just the gap between two messages. */
-export const BLINK: Micros = 150_000;
+export const MIN_WAIT: Micros = 150_000;
 
 /** Whether the wait was cut short by a vote request in the newest round. */
-export function isOvertaken(wait: Wait, { rounds }: ElectionFacts): boolean {
+export function isOvertaken(wait: TimerWait, { rounds }: ElectionFacts): boolean {
   const round = rounds.at(-1);
   return (
     round !== undefined && wait.end === 'reset' && wait.from < round.from && wait.to >= round.from
   );
 }
 
-function waitLooks(wait: Wait, { store }: Elector, props: ElectionProps): Looks {
+function waitStyle(wait: TimerWait, { store }: ElectionStore, props: ElectionProps): BarStyle {
   const { facts, isMarked } = props;
   const time = duration(wait.length);
   const own = `timer:${store}`;
@@ -51,10 +54,10 @@ function waitLooks(wait: Wait, { store }: Elector, props: ElectionProps): Looks 
   return { ...plain, labels, refs: [own, 'mark:timers'], isMarked: isPointed };
 }
 
-function looksOf(span: Span, elector: Elector, props: ElectionProps): Looks {
+function barStyleOf(span: TimerSpan, elector: ElectionStore, props: ElectionProps): BarStyle {
   switch (span.kind) {
     case 'wait':
-      return waitLooks(span, elector, props);
+      return waitStyle(span, elector, props);
     case 'follows':
       return { hue: 'cloth', look: 'outline', labels: [t('hears the leader'), t('follows')] };
     case 'leads':
@@ -73,26 +76,26 @@ function looksOf(span: Span, elector: Elector, props: ElectionProps): Looks {
   }
 }
 
-export function storeBars(elector: Elector, props: ElectionProps): Bar[] {
+export function storeBars(elector: ElectionStore, props: ElectionProps): LaneBar[] {
   const { facts } = props;
-  return elector.spans.flatMap((span, i): Bar[] => {
+  return elector.spans.flatMap((span, i): LaneBar[] => {
     const { from } = span;
     const to = Math.min(span.to, facts.to);
     if (span.kind === 'follows' && facts.show.includes('heartbeats'))
-      return span.beats.flatMap((beat, k): Bar[] => {
+      return span.beats.flatMap((beat, k): LaneBar[] => {
         const next = Math.min(span.beats[k + 1] ?? to, to);
         const key = `${i}/${k}`;
         return beat < to
           ? [{ key, from: beat, to: next, hue: 'cloth', look: 'solid', labels: [] }]
           : [];
       });
-    const looks = looksOf(span, elector, props);
-    const isBlink = to - from < BLINK && looks.isMarked !== true && span.kind === 'wait';
-    return isBlink || to === from ? [] : [{ key: `${i}`, from, to, ...looks }];
+    const style = barStyleOf(span, elector, props);
+    const isTooShort = to - from < MIN_WAIT && style.isMarked !== true && span.kind === 'wait';
+    return isTooShort || to === from ? [] : [{ key: `${i}`, from, to, ...style }];
   });
 }
 
-function requestLabels({ request, from, to, state }: Request): string[] {
+function requestLabels({ request, from, to, state }: RequestBar): string[] {
   const time = duration(to - from);
   const words = requestWords(request);
   if (state === 'waiting') return [t('waits to {request}', { request: words }), t('waits')];
@@ -103,7 +106,7 @@ function requestLabels({ request, from, to, state }: Request): string[] {
   ];
 }
 
-export function clientBars({ facts, isMarked }: ElectionProps): Bar[] {
+export function clientBars({ facts, isMarked }: ElectionProps): LaneBar[] {
   const requests = facts.client?.requests ?? [];
   return requests.map((request) => {
     const isNewest = request === requests.at(-1);

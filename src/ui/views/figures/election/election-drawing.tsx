@@ -3,9 +3,9 @@
 import type { ReactNode } from 'react';
 import { fitted } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import { leastType } from '../kit/drawing.ts';
-import { Lanes, TimeAxis } from '../kit/lanes.tsx';
-import { LabeledTile, Sheet, Thing, Tile, Title } from '../kit/sheet.tsx';
+import { minFontSize } from '../kit/drawing.ts';
+import { Lanes, TimeAxis } from '../kit/lanes-view.tsx';
+import { LabeledTile, FigureSvg, Markable, Tile, Title } from '../kit/primitives.tsx';
 import type { ElectionProps } from './election-bars.ts';
 import { layOutElection, type ElectionLayout } from './election-layout.ts';
 import { Overlay } from './overlay.tsx';
@@ -24,11 +24,11 @@ function StoreTerms(props: ElectionProps & { layout: ElectionLayout }): ReactNod
     const box = { ...card, x: card.x + card.width + gap, width: layout.termWidth - gap };
     const look = isMarked('mark:terms') && term === highest ? 'solid' : 'wash';
     const wordings = [t('term {term}', { term }), `${term}`];
-    const words = fitted(wordings, [leastType(narrow), 20], box.width - gap);
+    const words = fitted(wordings, [minFontSize(narrow), 20], box.width - gap);
     return (
-      <Thing key={store} refs={['mark:terms']}>
+      <Markable key={store} refs={['mark:terms']}>
         <LabeledTile box={box} hue="election" look={look} radius={7} weight={700} {...words} />
-      </Thing>
+      </Markable>
     );
   });
 }
@@ -38,7 +38,7 @@ function TimersAndBallots(props: ElectionProps): ReactNode {
   const layout = layOutElection(props);
   const beforeZero = [0, layout.lanes.x(layout.zero) - 12] as const;
   return (
-    <Sheet width={room.width} height={layout.height} narrow={narrow} handles={layout.grips}>
+    <FigureSvg width={room.width} height={layout.height} narrow={narrow} handles={layout.grips}>
       {layout.titleY !== null && (
         <Title
           y={layout.titleY}
@@ -50,7 +50,7 @@ function TimersAndBallots(props: ElectionProps): ReactNode {
         </Title>
       )}
       <Rounds {...props} layout={layout} />
-      <Thing refs={['mark:cut']}>
+      <Markable refs={['mark:cut']}>
         {layout.cuts.map((box, i) => (
           <Tile
             key={i}
@@ -61,7 +61,7 @@ function TimersAndBallots(props: ElectionProps): ReactNode {
             radius={7}
           />
         ))}
-      </Thing>
+      </Markable>
       <Lanes layout={layout.lanes} />
       {layout.termWidth > 0 && <StoreTerms {...props} layout={layout} />}
       <Overlay {...props} layout={layout} />
@@ -73,7 +73,7 @@ function TimersAndBallots(props: ElectionProps): ReactNode {
           avoid={beforeZero}
         />
       )}
-    </Sheet>
+    </FigureSvg>
   );
 }
 

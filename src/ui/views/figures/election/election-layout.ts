@@ -2,30 +2,36 @@
 
 import { min, sum } from 'd3';
 import { t } from '../../../../language/translate.ts';
-import type { Elector } from '../../../../projections/pictures/figures/election/election-facts.ts';
+import type { ElectionStore } from '../../../../projections/pictures/figures/election/election-facts.ts';
 import {
   rowsOf,
   showsDeadlines,
-} from '../../../../projections/pictures/figures/election/election-secrets.ts';
+} from '../../../../projections/pictures/figures/election/election-visibility.ts';
 import { statusWord } from '../../../../projections/pictures/figures/election/election-words.ts';
-import type { Wait } from '../../../../projections/pictures/figures/election/timer-spans.ts';
-import type { Round } from '../../../../projections/pictures/figures/election/vote-rounds.ts';
+import type { TimerWait } from '../../../../projections/pictures/figures/election/timer-spans.ts';
+import type { VoteRound } from '../../../../projections/pictures/figures/election/vote-rounds.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../drawing/geometry.ts';
-import { instantOf, leastType, type FigureHandle, type Held } from '../kit/drawing.ts';
-import { axisEnd, layOutLanes, type Lane, type LanesLayout } from '../kit/lanes-layout.ts';
-import { AXIS } from '../kit/lanes.tsx';
-import { cardLook, type Named } from '../kit/name-card.tsx';
-import { BLINK, clientBars, isOvertaken, storeBars, type ElectionProps } from './election-bars.ts';
+import { instantOf, minFontSize, type FigureHandle, type HandleRef } from '../kit/drawing.ts';
+import { axisEnd, layOutLanes, type FigureLane, type LanesLayout } from '../kit/lanes-layout.ts';
+import { AXIS } from '../kit/lanes-view.tsx';
+import { cardLook, type NameCardData } from '../kit/name-card.tsx';
+import {
+  MIN_WAIT,
+  clientBars,
+  isOvertaken,
+  storeBars,
+  type ElectionProps,
+} from './election-bars.ts';
 
 /** A handle, and the instant that each of its values represents. */
-interface Grip {
-  readonly held: Held;
+interface ElectionHandle {
+  readonly held: HandleRef;
   readonly store: NodeId;
   /** The timer whose end the handle sets, or null for a handle that sets when a store returns. */
-  readonly wait: Wait | null;
+  readonly wait: TimerWait | null;
   readonly at: (value: HandleValue) => Micros;
 }
 
@@ -47,7 +53,7 @@ export interface ElectionLayout {
   readonly termWidth: number;
   /** The instant that the axis counts from. */
   readonly zero: Micros;
-  readonly grips: readonly (Grip & FigureHandle)[];
+  readonly grips: readonly (ElectionHandle & FigureHandle)[];
   /** The intervals in which a store was cut off. */
   readonly cuts: readonly Box[];
   readonly deadlines: readonly Deadline[];
@@ -56,8 +62,10 @@ export interface ElectionLayout {
 }
 
 /** In a wide panel, the votes that a lone candidate did not get are listed beside its stack instead of below it. */
-export const hasListBeside = ({ facts, room }: ElectionProps, { candidacies }: Round): boolean =>
-  candidacies.length === 1 && room.width / facts.opened.length >= 400;
+export const hasListBeside = (
+  { facts, room }: ElectionProps,
+  { candidacies }: VoteRound,
+): boolean => candidacies.length === 1 && room.width / facts.opened.length >= 400;
 
 /** The height of the row below a lane in which the handle for a store's return moves. */
 const returnRow = (narrow: boolean): number => (narrow ? 34 : 42);
@@ -68,8 +76,8 @@ const AFTER_RETURN: Micros = 2_600_000;
 const AFTER_QUIET_RETURN: Micros = 700_000;
 const SHORTEST: Micros = 2_000_000;
 
-function gripsOf({ facts, handles }: ElectionProps): Grip[] {
-  return handles.flatMap((held): Grip[] => {
+function electionHandlesOf({ facts, handles }: ElectionProps): ElectionHandle[] {
+  return handles.flatMap((held): ElectionHandle[] => {
     const elector = facts.stores.find(({ store }) => store === held.of);
     if (elector === undefined) return [];
     const { store, spans } = elector;
@@ -81,7 +89,7 @@ function gripsOf({ facts, handles }: ElectionProps): Grip[] {
   });
 }
 
-function deadlinesOf(props: ElectionProps, grips: readonly Grip[]): Deadline[] {
+function deadlinesOf(props: ElectionProps, grips: readonly ElectionHandle[]): Deadline[] {
   const { facts, isSecret, isMarked } = props;
   if (grips.length > 0)
     return grips.flatMap(({ store, wait }) =>
@@ -106,7 +114,11 @@ function deadlinesOf(props: ElectionProps, grips: readonly Grip[]): Deadline[] {
 }
 
 /** The axis covers every position of every handle, so that it stays still during a drag. */
-function endOf({ facts }: ElectionProps, grips: readonly Grip[], deadlines: readonly Deadline[]) {
+function endOf(
+  { facts }: ElectionProps,
+  grips: readonly ElectionHandle[],
+  deadlines: readonly Deadline[],
+) {
   const after = facts.hasPreVote ? AFTER_QUIET_RETURN : AFTER_RETURN;
   const reach = grips.flatMap(({ held, at }) =>
     held.values.map((value) => at(value) + (held.place === 'heal' ? after : 0)),
@@ -123,12 +135,12 @@ function endOf({ facts }: ElectionProps, grips: readonly Grip[], deadlines: read
 /** The axis counts from the start of the first timer, so that this timer ends above its own length. */
 function zeroOf({ facts }: ElectionProps): Micros {
   const waits = facts.stores.flatMap(({ spans }) =>
-    spans.filter(({ kind, from, to }) => kind === 'wait' && to - from >= BLINK),
+    spans.filter(({ kind, from, to }) => kind === 'wait' && to - from >= MIN_WAIT),
   );
   return Math.max(facts.from, min(waits, ({ from }) => from) ?? facts.from);
 }
 
-export function namedOf(elector: Elector, { facts }: ElectionProps): Named {
+export function nameCardOf(elector: ElectionStore, { facts }: ElectionProps): NameCardData {
   const { store, standing } = elector;
   const isLeader = standing === 'leader';
   return {
@@ -170,7 +182,7 @@ function heightsOf(props: ElectionProps, slots: number, extra: number) {
 
 export function layOutElection(props: ElectionProps): ElectionLayout {
   const { facts, room, narrow, isMarked } = props;
-  const grips = gripsOf(props);
+  const grips = electionHandlesOf(props);
   const deadlines = deadlinesOf(props, grips);
   const returns = grips.filter(({ held }) => held.place === 'heal').map(({ store }) => store);
   const slots = Math.max(
@@ -181,17 +193,17 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
     }),
   );
   // The space below a lane holds the handle for its store's return, or else the label for its cut.
-  const rowBelow = ({ store }: Elector): number => {
+  const rowBelow = ({ store }: ElectionStore): number => {
     if (returns.includes(store)) return returnRow(narrow);
-    return facts.cuts.some((cut) => cut.store === store) ? leastType(narrow) + 2 : 0;
+    return facts.cuts.some((cut) => cut.store === store) ? minFontSize(narrow) + 2 : 0;
   };
   const heights = heightsOf(props, slots, sum(facts.stores, rowBelow));
   const { lane, gap, title, total } = heights;
   const spare = Math.max(0, room.height - 2 - title - total);
   const lanesTop = title + heights.head + spare * 0.35;
   const termWidth = facts.show.includes('store-terms') ? (narrow ? 54 : 96) : 0;
-  const lanes = facts.stores.map((elector): Lane => {
-    const named = namedOf(elector, props);
+  const lanes = facts.stores.map((elector): FigureLane => {
+    const named = nameCardOf(elector, props);
     return {
       key: elector.store,
       named,

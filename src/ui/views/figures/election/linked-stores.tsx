@@ -7,9 +7,9 @@ import { dataWords } from '../../../../projections/pictures/figures/kit/store-da
 import { centreOf, type Box } from '../../../drawing/geometry.ts';
 import { StoreCard } from '../../../drawing/store-card.tsx';
 import { cardLook } from '../kit/name-card.tsx';
-import { Line, Placed, Sheet } from '../kit/sheet.tsx';
+import { Line, HtmlBox, FigureSvg } from '../kit/primitives.tsx';
 import type { ElectionProps } from './election-bars.ts';
-import { namedOf } from './election-layout.ts';
+import { nameCardOf } from './election-layout.ts';
 
 const EDGE = 6;
 
@@ -29,19 +29,19 @@ export function LinkedStores(props: ElectionProps): ReactNode {
   const { data, stores } = facts;
   const centers = stores.map((_, i) => centreOf(boxOf(props, i)));
   return (
-    <Sheet {...room}>
+    <FigureSvg {...room}>
       {centers.flatMap((from, i) =>
         centers
           .slice(0, i)
           .map((to, k) => <Line key={`${i}/${k}`} from={from} to={to} kind="strong" />),
       )}
       {stores.map((elector, i) => {
-        const { name, status, refs } = namedOf(elector, props);
+        const { name, status, refs } = nameCardOf(elector, props);
         const box = boxOf(props, i);
         const own = data?.stores[i];
         const size = Math.max(12, Math.min(20, box.width / 11, box.height / 6));
         return (
-          <Placed key={name} refs={refs} box={box} size={size} isMarked={refs.some(isMarked)}>
+          <HtmlBox key={name} refs={refs} box={box} size={size} isMarked={refs.some(isMarked)}>
             <StoreCard look={cardLook(elector.standing)} name={name} words={status}>
               <p className="election-copy">
                 {data && own ? (
@@ -53,9 +53,9 @@ export function LinkedStores(props: ElectionProps): ReactNode {
                 )}
               </p>
             </StoreCard>
-          </Placed>
+          </HtmlBox>
         );
       })}
-    </Sheet>
+    </FigureSvg>
   );
 }

@@ -6,11 +6,11 @@ import { duration, nodeName } from '../../../../projections/state/format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { around, type Box, type Segment } from '../../../drawing/geometry.ts';
 import { beside } from '../../../drawing/placer.ts';
-import { leastType } from '../kit/drawing.ts';
+import { minFontSize } from '../kit/drawing.ts';
 import { handleBox } from '../../../drawing/handle.tsx';
 import { labelLanes, type PlacedLane } from '../kit/lanes-layout.ts';
-import { Notes, type Wish } from '../kit/notes.tsx';
-import { Arrow, Badge, Line, Thing } from '../kit/sheet.tsx';
+import { Notes, type NoteRequest } from '../kit/notes.tsx';
+import { Arrow, Badge, Line, Markable } from '../kit/primitives.tsx';
 import type { ElectionProps } from './election-bars.ts';
 import type { ElectionLayout } from './election-layout.ts';
 
@@ -62,7 +62,11 @@ function beatsOf({ facts }: ElectionProps, layout: ElectionLayout): Segment[] {
 }
 
 /** The note beside the first timer to expire, which says by how much it won. */
-function leadWish(props: ElectionProps, layout: ElectionLayout, taken: readonly Box[]): Wish[] {
+function leadNote(
+  props: ElectionProps,
+  layout: ElectionLayout,
+  taken: readonly Box[],
+): NoteRequest[] {
   const { facts, narrow, isMarked } = props;
   const [first, second] = facts.firsts;
   const own = facts.stores.find(({ spans }) => spans.some((span) => span === first));
@@ -82,7 +86,7 @@ function leadWish(props: ElectionProps, layout: ElectionLayout, taken: readonly 
   const onLane = taken.filter(({ y, height }) => y < lane.y && lane.y < y + height);
   const x = Math.max(layout.lanes.x(facts.to), ...onLane.map((box) => box.x + box.width));
   const spots = beside(around({ x, y: lane.y }, 7), 'right');
-  return [{ texts: [lines.join('\n')], sizes: [leastType(narrow) + 1], hue: 'election', spots }];
+  return [{ texts: [lines.join('\n')], sizes: [minFontSize(narrow) + 1], hue: 'election', spots }];
 }
 
 export function Overlay(props: ElectionProps & { layout: ElectionLayout }): ReactNode {
@@ -95,7 +99,7 @@ export function Overlay(props: ElectionProps & { layout: ElectionLayout }): Reac
       .filter((span) => span.kind === 'wait' && span.end === 'ran-out' && !isHeld(span))
       .map(({ to }) => ({ x: x(to), y: laneOf(layout, store)?.y ?? 0 })),
   );
-  const rests = layout.deadlines.map(({ store, from, at, length }) => {
+  const remainders = layout.deadlines.map(({ store, from, at, length }) => {
     const y = laneOf(layout, store)?.y ?? 0;
     return { store, length, from: { x: x(from), y }, to: { x: x(at), y } };
   });
@@ -103,7 +107,7 @@ export function Overlay(props: ElectionProps & { layout: ElectionLayout }): Reac
   const beats = beatsOf(props, layout);
   const boxes = [
     ...clocks.map((at) => around(at, radius)),
-    ...rests.map(({ to }) => around(to, radius)),
+    ...remainders.map(({ to }) => around(to, radius)),
     ...layout.grips.map((grip) => handleBox(grip, narrow, room.width)),
     ...[...requests, ...beats].map(({ from, to }) => ({
       x: from.x - 2,
@@ -112,18 +116,18 @@ export function Overlay(props: ElectionProps & { layout: ElectionLayout }): Reac
       height: Math.abs(to.y - from.y),
     })),
   ];
-  const wishes = [
-    ...leadWish(props, layout, boxes),
-    ...rests.flatMap(({ store, to, length }): Wish[] => {
+  const noteRequests = [
+    ...leadNote(props, layout, boxes),
+    ...remainders.flatMap(({ store, to, length }): NoteRequest[] => {
       if (length === undefined) return [];
       const time = duration(length);
       const spots = beside(around(to, radius), 'above', 'right', 'above-left', 'below');
       const refs = [`timer:${store}`, 'mark:timers'];
       return [{ texts: [t('ends after {time}', { time }), time], hue: 'ink', refs, spots }];
     }),
-    ...layout.cuts.map((box): Wish => ({
+    ...layout.cuts.map((box): NoteRequest => ({
       texts: [t('cut off')],
-      sizes: [leastType(narrow)],
+      sizes: [minFontSize(narrow)],
       hue: 'fault',
       refs: ['mark:cut'],
       spots: () => [{ x: box.x, y: box.y + box.height }],
@@ -133,24 +137,24 @@ export function Overlay(props: ElectionProps & { layout: ElectionLayout }): Reac
   // A timer's dotted remainder ends in a hollow clock, unless a handle is there.
   return (
     <>
-      {rests.map(({ store, from, to }) => (
-        <Thing key={store} refs={[`timer:${store}`, 'mark:timers']}>
+      {remainders.map(({ store, from, to }) => (
+        <Markable key={store} refs={[`timer:${store}`, 'mark:timers']}>
           <Line from={from} to={to} kind="dotted" />
           {layout.grips.length === 0 && <Badge {...to} icon="clock" hue="cloth" radius={radius} />}
-        </Thing>
+        </Markable>
       ))}
       {requests.map((request) => (
         <Arrow key={request.to.y} {...request} hue="election" />
       ))}
-      <Thing refs={['mark:heartbeats']}>
+      <Markable refs={['mark:heartbeats']}>
         {beats.map((beat, i) => (
           <Arrow key={i} {...beat} hue="replication" weight={weight} />
         ))}
-      </Thing>
+      </Markable>
       {clocks.map((at, i) => (
         <Badge key={i} {...at} icon="clock" hue="election" radius={radius} />
       ))}
-      <Notes notes={labelLanes(layout.lanes, { boxes, lines: rests, wishes })} />
+      <Notes notes={labelLanes(layout.lanes, { boxes, lines: remainders, notes: noteRequests })} />
     </>
   );
 }

@@ -10,7 +10,7 @@ import {
   isGranted,
   rowsOf,
   showsMajority,
-} from '../../../../projections/pictures/figures/election/election-secrets.ts';
+} from '../../../../projections/pictures/figures/election/election-visibility.ts';
 import {
   ballotWords,
   majorityWords,
@@ -19,18 +19,18 @@ import {
 } from '../../../../projections/pictures/figures/election/election-words.ts';
 import type {
   Candidacy,
-  Round,
+  VoteRound,
   Vote,
 } from '../../../../projections/pictures/figures/election/vote-rounds.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { Box } from '../../../drawing/geometry.ts';
-import { leastType } from '../kit/drawing.ts';
-import { Ballot, CenteredLabel, Label, Line, Thing } from '../kit/sheet.tsx';
+import { minFontSize } from '../kit/drawing.ts';
+import { Ballot, CenteredLabel, Label, Line, Markable } from '../kit/primitives.tsx';
 import type { ElectionProps } from './election-bars.ts';
 import { hasListBeside, type ElectionLayout } from './election-layout.ts';
 
 type Props = ElectionProps & { readonly layout: ElectionLayout };
-type PanelProps = Props & { readonly round: Round; readonly box: Box };
+type PanelProps = Props & { readonly round: VoteRound; readonly box: Box };
 
 /** The ballot style for each vote state, and the highlight that refers to it. */
 const VOTES = {
@@ -56,7 +56,7 @@ interface StackProps extends PanelProps {
 
 function Stack(props: StackProps): ReactNode {
   const { facts, narrow, isMarked, round, candidacy, foot, list, slot, line } = props;
-  const small = leastType(narrow);
+  const small = minFontSize(narrow);
   const needed = line > 0 ? (round.needed ?? 0) : 0;
   const votes = ballotsOf(facts, round, candidacy);
   const granted = votes.filter(isGranted);
@@ -74,11 +74,11 @@ function Stack(props: StackProps): ReactNode {
     const wordings = ballotWords(vote, round);
     const { size } = fitted(wordings, [small, largest], room);
     return (
-      <Thing key={vote.voter} refs={mark === null ? [] : [mark]}>
+      <Markable key={vote.voter} refs={mark === null ? [] : [mark]}>
         <Ballot {...box} state={state} size={size} isMarked={mark !== null && isMarked(mark)}>
           {fitting(wordings, small, room)}
         </Ballot>
-      </Thing>
+      </Markable>
     );
   };
   const store = nodeName(candidacy.store);
@@ -108,21 +108,21 @@ function Stack(props: StackProps): ReactNode {
 function MajorityLine({ facts, narrow, isMarked, round, box }: PanelProps): ReactNode {
   const isPointed = isMarked('mark:majority') && round === facts.opened.at(-1);
   const wordings = majorityWords(round.needed ?? 0);
-  const { text, size } = fitted(wordings, [leastType(narrow), box.height - 4], box.width - 20);
+  const { text, size } = fitted(wordings, [minFontSize(narrow), box.height - 4], box.width - 20);
   const x = box.x + box.width;
   const y = box.y + box.height / 2;
   const to = { x: x - textWidth(text, size, true) - 6, y };
   return (
-    <Thing refs={['mark:majority']}>
+    <Markable refs={['mark:majority']}>
       <Line from={{ x: box.x, y }} to={to} kind={isPointed ? 'heavy' : 'dashed'} />
       <Label x={x} y={y} size={size} weight={600} anchor="end" hue="election" text={text} />
-    </Thing>
+    </Markable>
   );
 }
 
 function Panel(props: PanelProps): ReactNode {
   const { facts, narrow, isSecret, isMarked, round, box } = props;
-  const small = leastType(narrow);
+  const small = minFontSize(narrow);
   const term = `term:${round.term}`;
   const [pad, gap] = narrow ? [6, 4] : [22, 22];
   const width = box.width - 2 * pad;
@@ -147,7 +147,7 @@ function Panel(props: PanelProps): ReactNode {
   const x = box.x + pad;
   return (
     <>
-      <Thing refs={[term]}>
+      <Markable refs={[term]}>
         <text
           className="figure-label election-result"
           x={x}
@@ -163,7 +163,7 @@ function Panel(props: PanelProps): ReactNode {
             </tspan>
           ))}
         </text>
-      </Thing>
+      </Markable>
       {candidacies.map((candidacy, i) => {
         const base = { x: x + i * (column + gap), y: floor, width: column, height: foot };
         const list = isBeside
@@ -200,7 +200,7 @@ function Panel(props: PanelProps): ReactNode {
 export function Rounds(props: Props): ReactNode {
   const { facts, room, narrow, isSecret, layout } = props;
   const { stacks: all, lanes } = layout;
-  const small = leastType(narrow);
+  const small = minFontSize(narrow);
   const [gap, reach] = narrow ? [8, 6] : [24, 14];
   const share = (all.width + gap) / facts.opened.length - gap;
   let freeTo = room.width;
@@ -209,8 +209,8 @@ export function Rounds(props: Props): ReactNode {
     const left = lanes.x(round.from) - reach;
     const right = Math.min(room.width, lanes.x(round.to) + reach);
     const hasList = hasListBeside(props, round) && rowsOf(facts, round, isSecret).below > 0;
-    const wanted = (round.candidacies.length + (hasList ? 1 : 0.4)) * WIDEST_COLUMN;
-    const width = facts.opened.length > 1 ? share : Math.min(share, wanted);
+    const idealWidth = (round.candidacies.length + (hasList ? 1 : 0.4)) * WIDEST_COLUMN;
+    const width = facts.opened.length > 1 ? share : Math.min(share, idealWidth);
     const start = all.x + (facts.opened.length - 1 - age) * (share + gap);
     const x = Math.max(start, Math.min((left + right - width) / 2, start + share - width));
     const box = { ...all, x, width };

@@ -10,14 +10,14 @@ import {
   axisEnd,
   labelLanes,
   layOutLanes,
-  type Bar,
-  type Lane,
+  type LaneBar,
+  type FigureLane,
   type LanesLayout,
   type PlacedBar,
 } from '../kit/lanes-layout.ts';
-import { AXIS, Lanes, TimeAxis } from '../kit/lanes.tsx';
+import { AXIS, Lanes, TimeAxis } from '../kit/lanes-view.tsx';
 import { Notes } from '../kit/notes.tsx';
-import { Badge, Line, Sheet, Thing } from '../kit/sheet.tsx';
+import { Badge, Line, FigureSvg, Markable } from '../kit/primitives.tsx';
 import { Track, TRACK } from '../kit/track.tsx';
 import {
   FRESHNESS,
@@ -26,26 +26,26 @@ import {
 import { figureView } from '../figure-view.tsx';
 
 type Props = DrawingProps<FreshnessFacts>;
-type Row = Pick<Lane, 'key' | 'named' | 'bars'>;
+type Row = Pick<FigureLane, 'key' | 'named' | 'bars'>;
 
 const SECOND = 1_000_000;
 /** The height above the lanes for the read's handle. */
 const HEAD = 44;
 const GAP = 6;
 /** Labels keep this distance from the read's line, to clear the badge on it. */
-const BADGE = 10;
+const BADGE_MARGIN = 10;
 
 const FreshnessDrawing = (props: Props): ReactNode =>
   props.facts.showsTimes ? <Times {...props} /> : <Past {...props} />;
 
 function Times({ facts: { times }, room, narrow, isMarked }: Props): ReactNode {
-  const lanes = times.map(({ kind, client, store, took }): Lane => {
+  const lanes = times.map(({ kind, client, store, took }): FigureLane => {
     const ref = `mark:${kind}-read`;
     const time = duration(took);
-    const way = [client, nodeName(store), ...(kind === 'follower' ? [t('leader')] : [])].join(
+    const route = [client, nodeName(store), ...(kind === 'follower' ? [t('leader')] : [])].join(
       ' → ',
     );
-    const labels = [t('{time}: {way} and back', { time, way }), `${time} · ${way}`, time];
+    const labels = [t('{time}: {way} and back', { time, way: route }), `${time} · ${route}`, time];
     const hue = kind === 'stale' ? 'commit' : 'replication';
     // On a phone, a marked bar's large font would leave no room for the route.
     const bar = {
@@ -71,11 +71,11 @@ function Times({ facts: { times }, room, narrow, isMarked }: Props): ReactNode {
   const { width } = room;
   const layout = layOutLanes({ left: 0, top: 4, width, narrow, from: 0, to, nameWidth, lanes });
   return (
-    <Sheet width={width} height={layout.bottom + AXIS}>
+    <FigureSvg width={width} height={layout.bottom + AXIS}>
       <Lanes layout={layout} />
       <Notes notes={labelLanes(layout, {})} />
       {times.length > 0 && <TimeAxis layout={layout} y={layout.bottom} />}
-    </Sheet>
+    </FigureSvg>
   );
 }
 
@@ -84,7 +84,7 @@ const keyRows = ({ facts: { keys, now, read }, isMarked, isSecret }: Props): Row
     // A pessimistic transaction may have begun before the newest version.
     const end = Math.max(lockedFrom ?? now, versions.at(-1)?.from ?? 0);
     const moment = row === keys.length - 1 && !isSecret ? (read?.moment ?? -1) : -1;
-    const bars = versions.map(({ from, value }, i): Bar => {
+    const bars = versions.map(({ from, value }, i): LaneBar => {
       const word = value === null ? t('deleted') : shown(value);
       const to = versions[i + 1]?.from ?? end;
       const isRead = from <= moment && moment < to;
@@ -104,7 +104,7 @@ const keyRows = ({ facts: { keys, now, read }, isMarked, isSecret }: Props): Row
   });
 
 /** A leader can answer beyond its safe timestamp, because the client retries a refused stale read as an ordinary one. */
-const steppedIn = ({ facts: { read }, isSecret }: Pick<Props, 'facts' | 'isSecret'>) =>
+const fallbackStores = ({ facts: { read }, isSecret }: Pick<Props, 'facts' | 'isSecret'>) =>
   isSecret || read === null || read.refusedAt === null ? [] : read.servedBy;
 
 const replicaRows = ({ facts, isMarked, isSecret }: Props): Row[] =>
@@ -112,7 +112,7 @@ const replicaRows = ({ facts, isMarked, isSecret }: Props): Row[] =>
     const key = `store:${store}`;
     const isAsked = store === facts.read?.asked || isMarked(key);
     const hasWords = !isSecret && facts.isOn && isUp && (isAsked || facts.read === null);
-    const safe: Bar = {
+    const safe: LaneBar = {
       key: 'safe',
       from: -Infinity,
       to: safeUntil === null || (isSecret && !facts.marksSafe) ? -Infinity : safeUntil,
@@ -126,7 +126,7 @@ const replicaRows = ({ facts, isMarked, isSecret }: Props): Row[] =>
     };
     const refuses = hasWords && !leads ? [t('not ready: ask the leader'), t('not ready')] : [];
     const labels =
-      leads && steppedIn({ facts, isSecret }).includes(store)
+      leads && fallbackStores({ facts, isSecret }).includes(store)
         ? [t('checks for a lock, and answers'), t('checks locks')]
         : refuses;
     const rest = { key: 'rest', from: safe.to, to: facts.now, labels };
@@ -142,8 +142,8 @@ const replicaRows = ({ facts, isMarked, isSecret }: Props): Row[] =>
 /** Moves the label of any bar that the read's line crosses to the wider side. */
 function besideLine(layout: LanesLayout, x: number): LanesLayout {
   const narrowed = ({ box, ...bar }: PlacedBar): PlacedBar => {
-    const before = x - BADGE - box.x;
-    const after = box.x + box.width - x - BADGE;
+    const before = x - BADGE_MARGIN - box.x;
+    const after = box.x + box.width - x - BADGE_MARGIN;
     const width = Math.min(box.width, Math.max(before, after));
     return {
       ...bar,
@@ -189,7 +189,8 @@ function Past(props: Props): ReactNode {
   const isAnswered = !isSecret && read !== null && (read.isAlone || read.refusedAt !== null);
   const asked = isAnswered && layout.lanes.find(({ key }) => key === `store:${read.asked}`);
   const helpers = layout.lanes.filter(
-    (lane) => lane !== asked && steppedIn(props).some((store) => lane.key === `store:${store}`),
+    (lane) =>
+      lane !== asked && fallbackStores(props).some((store) => lane.key === `store:${store}`),
   );
   const spot = (ago: unknown) => ({
     x: layout.x((read?.startedAt ?? now) - (Number(ago) || 0) * SECOND),
@@ -197,7 +198,7 @@ function Past(props: Props): ReactNode {
   });
   return (
     <>
-      <Sheet
+      <FigureSvg
         width={width}
         height={layout.bottom + AXIS}
         narrow={narrow}
@@ -206,15 +207,15 @@ function Past(props: Props): ReactNode {
         <Lanes layout={layout} />
         <TimeAxis layout={layout} y={layout.bottom} zero={null} named={named} />
         <Notes notes={labelLanes(hasLine ? besideLine(layout, x) : layout, {})} />
-        <Thing refs={['mark:read']}>
+        <Markable refs={['mark:read']}>
           {hasLine && <Line {...line} kind="strong" />}
           {asked && read.isAlone && <Badge x={x} y={asked.y} icon="check" hue="commit" />}
           {asked && !read.isAlone && <Badge x={x} y={asked.y} icon="close" hue="fault" />}
           {helpers.map(({ key, y }) => (
             <Badge key={key} x={x} y={y} icon="check" hue="replication" />
           ))}
-        </Thing>
-      </Sheet>
+        </Markable>
+      </FigureSvg>
       <div className="figure-switches">
         {switches.map((each) => (
           <Track key={each.name} held={each} width={Math.min(300, width / 2)} narrow={narrow} />

@@ -11,11 +11,11 @@ import { DetachedContext } from '../../../state/selection/detached.ts';
 import { ClusterPicture } from '../../cluster/cluster-picture.tsx';
 import { useLessonOptions } from '../../cluster/use-lesson-options.ts';
 import type { Arrow } from '../../cluster/layout/lines.ts';
-import { useAsk } from '../figure-view.tsx';
+import { useFigureOptions } from '../figure-view.tsx';
 import { useFacts, useTriedRun } from '../use-figure.ts';
 import { FreshnessLanes } from './freshness-drawing.tsx';
 
-const LOWEST = { cluster: 262, lanes: 232, replica: 30 };
+const MIN_HEIGHTS = { cluster: 262, lanes: 232, replica: 30 };
 /** The cluster picture is shifted down into the figure's top margin. */
 const MARGIN = 10;
 
@@ -38,10 +38,10 @@ export function FreshnessView(props: ViewProps): ReactNode {
   // The live cluster follows a handle only after it stops moving, so use the tried run to keep both halves consistent.
   const run = useTriedRun();
   const tried = useMemo(() => run && { world: run.world, at: run.now, openRow() {} }, [run]);
-  const facts = useFacts(FRESHNESS, useAsk('freshness')) as FreshnessFacts;
+  const facts = useFacts(FRESHNESS, useFigureOptions('freshness')) as FreshnessFacts;
   const replicas = facts.showsReplicas ? facts.replicas.length : 0;
-  const spare = height - LOWEST.cluster - LOWEST.lanes - replicas * LOWEST.replica;
-  const top = spare < 0 || phone ? 0 : Math.round(LOWEST.cluster + spare / 2);
+  const spare = height - MIN_HEIGHTS.cluster - MIN_HEIGHTS.lanes - replicas * MIN_HEIGHTS.replica;
+  const top = spare < 0 || phone ? 0 : Math.round(MIN_HEIGHTS.cluster + spare / 2);
   return (
     <>
       {top > 0 && (

@@ -6,7 +6,7 @@ import type { Micros } from '../../../../tikv/ids.ts';
 import type { Size } from '../../../components/use-size.ts';
 import type { HandlePlacement, HandleState } from '../../../drawing/handle.tsx';
 
-export interface Held extends HandleState<HandleValue> {
+export interface HandleRef extends HandleState<HandleValue> {
   readonly name: string;
   /** The two parts of the handle's `on`. For example, `timer:s1` has the place `timer` and is `of` `s1`. */
   readonly place: string | null;
@@ -28,13 +28,13 @@ export interface DrawingProps<Facts> {
   /** Whether a question is open, in which case nothing may give away its answer. */
   readonly isSecret: boolean;
   /** The handles that are drawn inside this figure. There are none while a question is open. */
-  readonly handles: readonly Held[];
+  readonly handles: readonly HandleRef[];
 }
 
-export const leastType = (narrow: boolean): number => (narrow ? 12 : 14);
+export const minFontSize = (narrow: boolean): number => (narrow ? 12 : 14);
 
 /** The instant that a handle sets, if its values are milliseconds after its fork. */
-export const instantOf = ({ fork }: Held, value: HandleValue | null): Micros =>
+export const instantOf = ({ fork }: HandleRef, value: HandleValue | null): Micros =>
   fork + 1000 * Number(value);
 
 /** The first and last index of each run of true values. */

@@ -4,21 +4,21 @@ import { scaleLinear, tickStep, type ScaleLinear } from 'd3';
 import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import type { Box, Segment } from '../../../drawing/geometry.ts';
-import { beside, inside, Placer, type Side } from '../../../drawing/placer.ts';
-import type { Named } from './name-card.tsx';
-import { largeSizes, placeNote, placeNotes, type Note, type Wish } from './notes.tsx';
-import type { Look } from './sheet.tsx';
+import { beside, inside, Placer, type LabelSide } from '../../../drawing/placer.ts';
+import type { NameCardData } from './name-card.tsx';
+import { largeSizes, placeNote, placeNotes, type Note, type NoteRequest } from './notes.tsx';
+import type { TileStyle } from './primitives.tsx';
 
-export interface Stretch {
+export interface LaneInterval {
   readonly from: number;
   readonly to: number;
 }
 
-export interface Bar extends Stretch {
+export interface LaneBar extends LaneInterval {
   readonly key: string;
   readonly hue: Hue;
   /** The `key` style draws a key tile, which has a padlock if its hue is `lock`. */
-  readonly look: Look | 'key';
+  readonly look: TileStyle | 'key';
   readonly isPrimary?: boolean;
   /** Wordings from the longest to the shortest. */
   readonly labels: readonly string[];
@@ -27,9 +27,9 @@ export interface Bar extends Stretch {
   readonly isMarked?: boolean;
 }
 
-export interface Lane {
+export interface FigureLane {
   readonly key: string;
-  readonly named: Named;
+  readonly named: NameCardData;
   readonly isMarked: boolean;
   readonly height: number;
   /** The bars' height, if it is less than the lane's. */
@@ -37,8 +37,8 @@ export interface Lane {
   /** The space below the lane. */
   readonly gap: number;
   /** The sides where a label may go if it does not fit in its bar. */
-  readonly sides?: readonly Side[];
-  readonly bars: readonly Bar[];
+  readonly sides?: readonly LabelSide[];
+  readonly bars: readonly LaneBar[];
 }
 
 export interface LanesPlan {
@@ -48,17 +48,17 @@ export interface LanesPlan {
   readonly narrow: boolean;
   readonly from: Micros;
   readonly to: Micros;
-  readonly lanes: readonly Lane[];
+  readonly lanes: readonly FigureLane[];
   readonly nameWidth: number;
   /** Long intervals that are drawn compressed. */
-  readonly cuts?: readonly Stretch[];
+  readonly cuts?: readonly LaneInterval[];
 }
 
-export interface PlacedBar extends Bar {
+export interface PlacedBar extends LaneBar {
   readonly box: Box;
 }
 
-export interface PlacedLane extends Omit<Lane, 'bars'> {
+export interface PlacedLane extends Omit<FigureLane, 'bars'> {
   readonly card: Box;
   /** The y coordinate of the lane's center line. */
   readonly y: number;
@@ -86,12 +86,15 @@ export function axisEnd(from: Micros, to: Micros): Micros {
 const CUT_TO: Micros = 500_000;
 
 /** The amount of time that the cuts remove from the axis before an instant. */
-export const cutBefore = (cuts: readonly Stretch[], at: Micros): Micros =>
+export const cutBefore = (cuts: readonly LaneInterval[], at: Micros): Micros =>
   cuts.reduce((sum, { from, to }) => sum + (to <= at ? to - from - CUT_TO : 0), 0);
 
 /** The parts of an interval that none of the others covers. */
-export function uncovered({ from, to }: Stretch, others: readonly Stretch[]): Stretch[] {
-  const parts: Stretch[] = [];
+export function uncovered(
+  { from, to }: LaneInterval,
+  others: readonly LaneInterval[],
+): LaneInterval[] {
+  const parts: LaneInterval[] = [];
   let start = from;
   for (const other of others.toSorted((a, b) => a.from - b.from)) {
     parts.push({ from: start, to: Math.min(to, other.from) });
@@ -133,18 +136,18 @@ export function areaOf({ x, top, bottom }: LanesLayout): Box {
   return { x: left, y: top, width: right - left, height: bottom - top };
 }
 
-interface Overlaid {
+interface LaneOverlay {
   /** The boxes of anything drawn on the lanes, such as badges and handles. */
   readonly boxes?: readonly Box[];
   readonly lines?: readonly Segment[];
   /** Other labels that need a place between the bars. They are placed before the bars' own labels. */
-  readonly wishes?: readonly Wish[];
+  readonly notes?: readonly NoteRequest[];
 }
 
 /** Places each label inside its bar if it fits, and a marked label wherever it can be large. */
 export function labelLanes(
   layout: LanesLayout,
-  { boxes = [], lines, wishes = [] }: Overlaid,
+  { boxes = [], lines, notes: requests = [] }: LaneOverlay,
 ): Note[] {
   const { lanes, narrow } = layout;
   const area = areaOf(layout);
@@ -152,23 +155,26 @@ export function labelLanes(
   const large = largeSizes(narrow);
   const pad = narrow ? 2 : 5;
   const notes: Note[] = [];
-  const outside: Wish[] = [];
+  const outside: NoteRequest[] = [];
   for (const { bars, sides = [] } of lanes)
     for (const { box, labels, hue, look, refs = [], isMarked = false } of bars.toReversed()) {
       if (look === 'key') continue;
-      const wish = { texts: labels, hue, refs, isMarked, isCentered: true };
+      const request = { texts: labels, hue, refs, isMarked, isCentered: true };
       const spots = inside({ ...box, x: box.x + pad, width: box.width - 2 * pad });
-      const note = placeNote(placer, { ...wish, spots, isOnSolid: look === 'solid' }, narrow);
+      const note = placeNote(placer, { ...request, spots, isOnSolid: look === 'solid' }, narrow);
       if (note !== null && (!isMarked || large.includes(note.lines[0]?.size ?? 0)))
         notes.push(note);
       else
         outside.push({
-          ...wish,
+          ...request,
           texts: labels.filter((text) => text.split('\n').length <= 2),
           ...(note !== null && { sizes: large, otherwise: note }),
           spots: beside(box, ...sides),
         });
     }
   const taken = [...boxes, ...lanes.flatMap(({ bars }) => bars.map(({ box }) => box))];
-  return [...notes, ...placeNotes(new Placer(area, taken, lines), [...wishes, ...outside], narrow)];
+  return [
+    ...notes,
+    ...placeNotes(new Placer(area, taken, lines), [...requests, ...outside], narrow),
+  ];
 }

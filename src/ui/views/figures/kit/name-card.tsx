@@ -9,10 +9,10 @@ import type { Box } from '../../../drawing/geometry.ts';
 import { KeyTile } from '../../../drawing/key-tile.tsx';
 import { StoreCard } from '../../../drawing/store-card.tsx';
 import { textWidth } from '../../../../language/text-width.ts';
-import { leastType } from './drawing.ts';
-import { Placed } from './sheet.tsx';
+import { minFontSize } from './drawing.ts';
+import { HtmlBox } from './primitives.tsx';
 
-export interface Named {
+export interface NameCardData {
   readonly name: string;
   /** One word, such as “leader” or “down”. */
   readonly status: string | null;
@@ -28,7 +28,7 @@ export function cardLook(status: string): ReplicaStatus {
   return status === 'leader' ? 'leader' : 'follower';
 }
 
-interface NameCardProps extends Named {
+interface NameCardProps extends NameCardData {
   readonly box: Box;
   readonly narrow: boolean;
   readonly isMarked: boolean;
@@ -40,17 +40,17 @@ const NAME = 1.35;
 export function NameCard(props: NameCardProps): ReactNode {
   const { name, status, look, refs, box, narrow, isMarked } = props;
   const isTall = !narrow && box.height >= 60;
-  const small = leastType(narrow) + (isTall ? 1 : 0);
+  const small = minFontSize(narrow) + (isTall ? 1 : 0);
   if (look === 'key')
     return (
-      <Placed
+      <HtmlBox
         refs={refs}
         box={box}
         size={small + (isTall && name.length < 7 ? 5 : 2)}
         isMarked={isMarked}
       >
         <KeyTile name={name} />
-      </Placed>
+      </HtmlBox>
     );
   const room = box.width - 2 * Math.min(0.8 * small, box.width / 10) - 2;
   const nameWidth = textWidth(name, NAME * small, true);
@@ -62,8 +62,8 @@ export function NameCard(props: NameCardProps): ReactNode {
   const size =
     words === null ? Math.max(small / NAME, small * Math.min(1, room / nameWidth)) : small;
   return (
-    <Placed refs={refs} box={box} size={size} isMarked={isMarked}>
+    <HtmlBox refs={refs} box={box} size={size} isMarked={isMarked}>
       <StoreCard look={look} name={name} words={words} data-stacked={isTall || undefined} />
-    </Placed>
+    </HtmlBox>
   );
 }

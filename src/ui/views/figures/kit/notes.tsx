@@ -4,11 +4,11 @@ import type { ReactNode } from 'react';
 import { textWidth } from '../../../../language/text-width.ts';
 import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
 import type { Box } from '../../../drawing/geometry.ts';
-import type { Placer, Spots } from '../../../drawing/placer.ts';
-import { leastType } from './drawing.ts';
-import { Label, Thing } from './sheet.tsx';
+import type { Placer, Positions } from '../../../drawing/placer.ts';
+import { minFontSize } from './drawing.ts';
+import { Label, Markable } from './primitives.tsx';
 
-interface Voice {
+interface TextStyle {
   /** Text without a hue is muted. Every hue except `cloth` is bold. */
   readonly hue?: Hue;
   readonly refs?: readonly string[];
@@ -19,17 +19,17 @@ interface Voice {
   readonly isOnSolid?: boolean;
 }
 
-export interface Wish extends Voice {
+export interface NoteRequest extends TextStyle {
   /** The wordings, from longest to shortest. Lines after a line break are in the regular font. */
   readonly texts: readonly string[];
   /** Font sizes from largest to smallest, to override the defaults. */
   readonly sizes?: readonly number[];
-  readonly spots: Spots;
+  readonly spots: Positions;
   /** The fallback if no wording fits. */
   readonly otherwise?: Note | null;
 }
 
-export interface Note extends Voice, Box {
+export interface Note extends TextStyle, Box {
   readonly lines: readonly { readonly text: string; readonly size: number }[];
 }
 
@@ -39,33 +39,37 @@ export const largeSizes = (narrow: boolean): number[] => (narrow ? [18, 16] : [2
 
 export const sizesOf = (narrow: boolean, isMarked = false): number[] => [
   ...(isMarked ? largeSizes(narrow) : []),
-  leastType(narrow) + 2,
-  leastType(narrow),
+  minFontSize(narrow) + 2,
+  minFontSize(narrow),
 ];
 
-const weightOf = ({ hue, isMarked }: Voice): 400 | 600 | 700 =>
+const weightOf = ({ hue, isMarked }: TextStyle): 400 | 600 | 700 =>
   isMarked ? 700 : hue === undefined || hue === 'cloth' ? 400 : 600;
 
-export function placeNote(placer: Placer, wish: Wish, narrow: boolean): Note | null {
-  const { texts, sizes = sizesOf(narrow, wish.isMarked), spots, otherwise, ...voice } = wish;
+export function placeNote(placer: Placer, request: NoteRequest, narrow: boolean): Note | null {
+  const { texts, sizes = sizesOf(narrow, request.isMarked), spots, otherwise, ...style } = request;
   const choiceOf = (wording: string, first: number) => {
-    const rest = Math.min(first, leastType(narrow) + 1);
+    const rest = Math.min(first, minFontSize(narrow) + 1);
     const lines = wording.split('\n').map((text, i) => ({ text, size: i === 0 ? first : rest }));
     const width = Math.max(
-      ...lines.map(({ text, size }, i) => textWidth(text, size, i === 0 && weightOf(voice) > 400)),
+      ...lines.map(({ text, size }, i) => textWidth(text, size, i === 0 && weightOf(style) > 400)),
     );
-    return { ...voice, lines, width, height: LEADING * (first + rest * (lines.length - 1)) };
+    return { ...style, lines, width, height: LEADING * (first + rest * (lines.length - 1)) };
   };
-  const choices = wish.isMarked
+  const choices = request.isMarked
     ? sizes.flatMap((size) => texts.map((text) => choiceOf(text, size)))
     : texts.flatMap((text) => sizes.map((size) => choiceOf(text, size)));
   return placer.place(choices, spots) ?? otherwise ?? null;
 }
 
-export const placeNotes = (placer: Placer, wishes: readonly Wish[], narrow: boolean): Note[] =>
-  wishes
+export const placeNotes = (
+  placer: Placer,
+  requests: readonly NoteRequest[],
+  narrow: boolean,
+): Note[] =>
+  requests
     .toSorted((a, b) => Number(b.isMarked ?? false) - Number(a.isMarked ?? false))
-    .flatMap((wish) => placeNote(placer, wish, narrow) ?? []);
+    .flatMap((request) => placeNote(placer, request, narrow) ?? []);
 
 export function Notes({ notes }: { notes: readonly Note[] }): ReactNode {
   return notes.map((note, key) => {
@@ -93,9 +97,9 @@ export function Notes({ notes }: { notes: readonly Note[] }): ReactNode {
         {drawn}
       </g>
     ) : (
-      <Thing key={key} refs={refs}>
+      <Markable key={key} refs={refs}>
         {drawn}
-      </Thing>
+      </Markable>
     );
   });
 }

@@ -2,13 +2,21 @@
 
 import { handleSize } from '../../../drawing/handle.tsx';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
-import type { Held } from './drawing.ts';
-import { Sheet } from './sheet.tsx';
+import type { HandleRef } from './drawing.ts';
+import { FigureSvg } from './primitives.tsx';
 
 /** The height of a `Track`. */
 export const TRACK = 48;
 
-export function Track({ held, width, narrow }: { held: Held; width: number; narrow: boolean }) {
+export function Track({
+  held,
+  width,
+  narrow,
+}: {
+  held: HandleRef;
+  width: number;
+  narrow: boolean;
+}) {
   const widest = Math.max(
     ...held.values.map((value) => handleSize(held.label(value), narrow).width),
   );
@@ -20,13 +28,13 @@ export function Track({ held, width, narrow }: { held: Held; width: number; narr
   const y = TRACK / 2;
   const spot = (value: HandleValue) => ({ x: xOf(held.values.indexOf(value)), y });
   return (
-    <Sheet width={width} height={TRACK} narrow={narrow} handles={[{ held, spot }]}>
+    <FigureSvg width={width} height={TRACK} narrow={narrow} handles={[{ held, spot }]}>
       <g className="figure-track">
         <line x1={xOf(0)} x2={xOf(held.values.length - 1)} y1={y} y2={y} />
         {held.values.map((value, i) => (
           <circle key={value} cx={xOf(i)} cy={y} r={6} onClick={() => held.move(value)} />
         ))}
       </g>
-    </Sheet>
+    </FigureSvg>
   );
 }

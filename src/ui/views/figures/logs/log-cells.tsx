@@ -4,25 +4,25 @@ import type { CSSProperties, ReactNode } from 'react';
 import { fitted } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
-import type { Cell } from '../../../../projections/pictures/figures/logs/logs-columns.ts';
-import type { Row } from '../../../../projections/pictures/figures/logs/logs-facts.ts';
+import type { LogsCell } from '../../../../projections/pictures/figures/logs/logs-columns.ts';
+import type { LogsRow } from '../../../../projections/pictures/figures/logs/logs-facts.ts';
 import {
   contentLabel,
-  heardLabel,
-  shortHeardLabel,
+  resultLabel,
+  shortResultLabel,
   termHue,
 } from '../../../../projections/pictures/figures/logs/logs-labels.ts';
 import { STATE_WORDS } from '../../../../projections/topics/raft/entry-state-words.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import { grown, type Box } from '../../../drawing/geometry.ts';
 import { LogCell, LogStrip, type LogCellProps } from '../../../drawing/log-strip.tsx';
-import { leastType } from '../kit/drawing.ts';
+import { minFontSize } from '../kit/drawing.ts';
 import { NameCard } from '../kit/name-card.tsx';
-import { Placed } from '../kit/sheet.tsx';
+import { HtmlBox } from '../kit/primitives.tsx';
 import { boxOver } from './logs-layout.ts';
-import type { LogsSheet } from './logs-sheet.ts';
+import type { LogsContext } from './logs-context.ts';
 
-interface Words {
+interface CellText {
   /** The wordings for each of the two lines, longest first. A short cell drops the second line. */
   readonly main: readonly string[];
   readonly note: readonly string[];
@@ -30,15 +30,15 @@ interface Words {
   readonly refs: readonly string[];
 }
 
-interface Face extends Words {
+interface CellContent extends CellText {
   readonly state: LogCellProps['state'];
 }
 
-interface WordBoxProps extends Words {
+interface WordBoxProps extends CellText {
   readonly box: Box;
   readonly narrow: boolean;
   /** Without a state, the box is drawn as a remark beside the logs instead of as an entry. */
-  readonly state?: Face['state'];
+  readonly state?: CellContent['state'];
   readonly isLarge: boolean;
   readonly isMarked: boolean;
 }
@@ -46,15 +46,15 @@ interface WordBoxProps extends Words {
 /** Two lines of text, in the largest font that fits the box. */
 export function WordBox(props: WordBoxProps): ReactNode {
   const { box, narrow, tone, state, main, note, refs, isLarge, isMarked } = props;
-  const least = leastType(narrow);
+  const least = minFontSize(narrow);
   const room = box.width - (narrow ? 7 : 16);
   const hasNote = note.length > 0 && box.height >= 2 * least + 10;
-  const wanted = (narrow ? 14 : 20) + (isLarge || isMarked ? 8 : 0);
+  const idealSize = (narrow ? 14 : 20) + (isLarge || isMarked ? 8 : 0);
   const tallest = hasNote ? (box.height - least - 10) / 1.25 : box.height - 8;
-  const first = fitted(main, [leastType(narrow), Math.min(wanted, tallest)], room);
+  const first = fitted(main, [minFontSize(narrow), Math.min(idealSize, tallest)], room);
   const second = fitted(
     note,
-    [leastType(narrow), narrow || box.height <= 64 ? least : first.size >= 24 ? 17 : 15],
+    [minFontSize(narrow), narrow || box.height <= 64 ? least : first.size >= 24 ? 17 : 15],
     room,
   );
   // A label that is too long for one line, such as “compact the log”, wraps if the cell is tall enough.
@@ -63,7 +63,7 @@ export function WordBox(props: WordBoxProps): ReactNode {
   const style = { '--note-size': `${second.size}px` } as CSSProperties;
   const shared = { style, 'data-marked': isMarked || undefined };
   return (
-    <Placed refs={refs} box={box} size={first.size}>
+    <HtmlBox refs={refs} box={box} size={first.size}>
       {state === undefined ? (
         <p className="logs-remark" data-tone={tone} {...shared}>
           <b>{first.text}</b>
@@ -80,11 +80,16 @@ export function WordBox(props: WordBoxProps): ReactNode {
           />
         </LogStrip>
       )}
-    </Placed>
+    </HtmlBox>
   );
 }
 
-type OffDisk = readonly [state: Face['state'], tone: Hue, why: readonly string[], mark?: string];
+type OffDisk = readonly [
+  state: CellContent['state'],
+  tone: Hue,
+  why: readonly string[],
+  mark?: string,
+];
 
 const OFF_DISK = {
   memory: (): OffDisk => ['memory', 'replication', [t('in memory'), t('memory')], 'mark:memory'],
@@ -95,7 +100,7 @@ const OFF_DISK = {
   held: (): OffDisk => ['missing', 'replication', [t('held back'), t('held')], 'message:append'],
 };
 
-function faceOf({ facts }: LogsSheet, { store }: Row, cell: Cell): Face | null {
+function contentOf({ facts }: LogsContext, { store }: LogsRow, cell: LogsCell): CellContent | null {
   if (cell.kind === 'compacted') return null;
   if (cell.kind === 'several') {
     const { count, term } = cell;
@@ -125,7 +130,7 @@ function faceOf({ facts }: LogsSheet, { store }: Row, cell: Cell): Face | null {
   return { ...face, note: [`${note} · ${word}`, word] };
 }
 
-function compactedFace({ store, first, isFromSnapshot }: Row): Face {
+function compactedContent({ store, first, isFromSnapshot }: LogsRow): CellContent {
   const index = first - 1;
   return {
     state: 'compacted',
@@ -137,7 +142,7 @@ function compactedFace({ store, first, isFromSnapshot }: Row): Face {
 }
 
 /** A snapshot in transit is drawn over the entries that it replaces. */
-const comingFace = ({ facts }: LogsSheet): Face => ({
+const incomingSnapshotContent = ({ facts }: LogsContext): CellContent => ({
   state: 'missing',
   tone: 'replication',
   main: [t('snapshot')],
@@ -146,8 +151,8 @@ const comingFace = ({ facts }: LogsSheet): Face => ({
 });
 
 interface RowCellsProps {
-  readonly sheet: LogsSheet;
-  readonly row: Row;
+  readonly sheet: LogsContext;
+  readonly row: LogsRow;
   readonly at: number;
   /** The column whose empty cells are reserved for the handle and its drop targets. */
   readonly reserved: number | null;
@@ -158,7 +163,7 @@ export function RowCells({ sheet, row, at, reserved }: RowCellsProps) {
   const cells = columns.map((column) => column.cells[at] ?? null);
   const compacted = cells.findLastIndex((cell) => cell?.kind === 'compacted');
   const free = cells.findLastIndex((cell) => cell !== null) + 1;
-  const tile = (face: Face, left: number, right: number, id: string) => {
+  const tile = (face: CellContent, left: number, right: number, id: string) => {
     // A marked column is already the largest, so only a mark on fewer cells needs an outline.
     const own = face.refs.filter((ref) => !/^(?:entry:\d|term:|log:)/.test(ref));
     return (
@@ -174,16 +179,17 @@ export function RowCells({ sheet, row, at, reserved }: RowCellsProps) {
   };
   return (
     <>
-      {compacted >= 0 && tile(compactedFace(row), 0, compacted, 'compacted')}
+      {compacted >= 0 && tile(compactedContent(row), 0, compacted, 'compacted')}
       {cells.map((cell, i) => {
         const isSent = cell?.kind === 'held' || cell?.kind === 'coming';
-        const face = cell === null || (isSent && i === reserved) ? null : faceOf(sheet, row, cell);
+        const face =
+          cell === null || (isSent && i === reserved) ? null : contentOf(sheet, row, cell);
         return face && tile(face, i, i, `${columns[i]?.from}`);
       })}
       {row.snapshot === 'coming' &&
         !isSecret &&
         free < cells.length &&
-        tile(comingFace(sheet), free, cells.length - 1, 'snapshot')}
+        tile(incomingSnapshotContent(sheet), free, cells.length - 1, 'snapshot')}
     </>
   );
 }
@@ -195,7 +201,7 @@ const HEARD_HUES = {
   unknown: 'fault',
 } as const;
 
-export function ClientRow({ sheet }: { readonly sheet: LogsSheet }) {
+export function ClientRow({ sheet }: { readonly sheet: LogsContext }) {
   const { facts, columns, marked, layout, isMarked } = sheet;
   const { narrow, client, cards } = layout;
   // The row shows the client that wrote last.
@@ -224,7 +230,7 @@ export function ClientRow({ sheet }: { readonly sheet: LogsSheet }) {
             box={grown({ ...span, ...client }, narrow ? -2 : -6, 0)}
             narrow={narrow}
             tone={HEARD_HUES[write.heard]}
-            main={[heardLabel(write), shortHeardLabel(write)]}
+            main={[resultLabel(write), shortResultLabel(write)]}
             note={[contentLabel(write.entry)]}
             refs={[ref]}
             isLarge={false}

@@ -3,18 +3,21 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
-import type { Fate } from '../../../../projections/pictures/figures/logs/entry-fate.ts';
-import type { Column } from '../../../../projections/pictures/figures/logs/logs-columns.ts';
-import { entryName, fateLabel } from '../../../../projections/pictures/figures/logs/logs-labels.ts';
+import type { EntryOutcome } from '../../../../projections/pictures/figures/logs/entry-outcome.ts';
+import type { LogsColumn } from '../../../../projections/pictures/figures/logs/logs-columns.ts';
+import {
+  entryName,
+  outcomeLabel,
+} from '../../../../projections/pictures/figures/logs/logs-labels.ts';
 import { centreOf, grown } from '../../../drawing/geometry.ts';
 import { fitted, textWidth } from '../../../../language/text-width.ts';
-import { leastType, runsOf } from '../kit/drawing.ts';
-import { CenteredLabel, LabeledTile, Thing, Tile } from '../kit/sheet.tsx';
+import { minFontSize, runsOf } from '../kit/drawing.ts';
+import { CenteredLabel, LabeledTile, Markable, Tile } from '../kit/primitives.tsx';
 import { boxOver } from './logs-layout.ts';
-import type { LogsSheet } from './logs-sheet.ts';
+import type { LogsContext } from './logs-context.ts';
 
 /** The band is drawn under the rows, and the line at its end over them. */
-export function CommitBand({ sheet, children }: { sheet: LogsSheet; children: ReactNode }) {
+export function CommitBand({ sheet, children }: { sheet: LogsContext; children: ReactNode }) {
   const { facts, columns, layout } = sheet;
   const last = columns.findLastIndex(({ to }) => to <= facts.commit);
   const isShown = last >= 0 && facts.showsCommit;
@@ -24,16 +27,16 @@ export function CommitBand({ sheet, children }: { sheet: LogsSheet; children: Re
   const right = cells.x + cells.width + 2;
   const band = { x, y: tab.y, width: right - x, height: foot.y + foot.height - tab.y };
   const words = t('Committed');
-  const size = leastType(narrow) + Number(!narrow);
+  const size = minFontSize(narrow) + Number(!narrow);
   const width = Math.max(band.width, textWidth(words, size, true) + 10);
   const box = { ...tab, x: right - width, width };
   return (
     <>
       {isShown && (
-        <Thing refs={['mark:committed']}>
+        <Markable refs={['mark:committed']}>
           <Tile {...band} hue="commit" look="wash" />
           <LabeledTile box={box} hue="commit" look="solid" size={size} text={words} />
-        </Thing>
+        </Markable>
       )}
       {children}
       {isShown && <Tile {...band} x={right - 3} width={3} hue="commit" look="solid" radius={1} />}
@@ -41,10 +44,18 @@ export function CommitBand({ sheet, children }: { sheet: LogsSheet; children: Re
   );
 }
 
-function Majority({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fate }) {
+function Majority({
+  sheet,
+  at,
+  outcome,
+}: {
+  sheet: LogsContext;
+  at: number;
+  outcome: EntryOutcome;
+}) {
   const { facts, columns, layout, isSecret } = sheet;
   const { narrow, rowGap } = layout;
-  const runs = runsOf(facts.rows.map(({ store }) => fate.disks.includes(store)));
+  const runs = runsOf(facts.rows.map(({ store }) => outcome.disks.includes(store)));
   const boxes = runs.map(([top, bottom]) =>
     grown(boxOver(layout, [at, top], [at, bottom]), rowGap / 2 - 1),
   );
@@ -52,11 +63,11 @@ function Majority({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fat
   // The tab needs free space above the outline, and “a majority” would understate an entry that every replica has.
   const top = runs[0]?.[0] ?? 0;
   const isFree = top === 0 ? facts.read === null : columns[at]?.cells[top - 1] === null;
-  const hasTab = isFree && fate.disks.length < facts.voters && !isSecret;
+  const hasTab = isFree && outcome.disks.length < facts.voters && !isSecret;
   // Beside a read, an outline without its tab would explain nothing.
   if (facts.read !== null && !hasTab) return null;
   const words = t('a majority');
-  const size = leastType(narrow);
+  const size = minFontSize(narrow);
   const width = textWidth(words, size, true) + (narrow ? 8 : 20);
   const height = size + (layout.title === null ? 4 : 8);
   const tab = first && {
@@ -66,37 +77,45 @@ function Majority({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fat
     height,
   };
   return (
-    <Thing refs={['mark:majority']}>
+    <Markable refs={['mark:majority']}>
       {boxes.map((box) => (
         <Tile key={box.y} {...box} hue="ink" look="frame" radius={9} isMarked />
       ))}
       {tab && hasTab && <LabeledTile box={tab} hue="ink" look="solid" size={size} text={words} />}
-    </Thing>
+    </Markable>
   );
 }
 
-function Foot({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fate }) {
+function ColumnFooter({
+  sheet,
+  at,
+  outcome,
+}: {
+  sheet: LogsContext;
+  at: number;
+  outcome: EntryOutcome;
+}) {
   const { facts, layout, marked, isSecret } = sheet;
   const { narrow, foot } = layout;
   const box = boxOver(layout, [at, 0]);
   const x = box.x + box.width / 2;
   const room = box.width - 6;
-  const count = fate.disks.length;
+  const count = outcome.disks.length;
   const counts = [
     t('on {count, plural, =0 {no disk} one {# disk} other {# disks}}', { count }),
     t('{count, plural, one {# disk} other {# disks}}', { count }),
   ];
   const most = (narrow ? 13 : 17) + (marked[at] === true ? 4 : 0);
-  const disks = fitted(counts, [leastType(narrow), most], room);
+  const disks = fitted(counts, [minFontSize(narrow), most], room);
   const { subject } = facts;
   // After a recovery no row has the lost write anymore, so the footer names it.
   const lost =
-    subject?.kind === 'lost' && subject.entry.index === fate.entry.index ? subject : null;
+    subject?.kind === 'lost' && subject.entry.index === outcome.entry.index ? subject : null;
   const words = lost
-    ? [t('{write} is lost', { write: entryName(lost.entry) }), fateLabel(lost, facts.needed)]
-    : [fateLabel(fate, facts.needed), ''];
-  const note = fitted(words, [leastType(narrow), 15], room);
-  const hue = lost ? 'fault' : fate.kind === 'committed' ? 'commit' : 'cloth';
+    ? [t('{write} is lost', { write: entryName(lost.entry) }), outcomeLabel(lost, facts.needed)]
+    : [outcomeLabel(outcome, facts.needed), ''];
+  const note = fitted(words, [minFontSize(narrow), 15], room);
+  const hue = lost ? 'fault' : outcome.kind === 'committed' ? 'commit' : 'cloth';
   return (
     <>
       <CenteredLabel x={x} y={foot.y + (narrow ? 12 : 14)} {...disks} />
@@ -114,10 +133,10 @@ function Foot({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fate })
 }
 
 /** A column shows its disk count only while no log has compacted its entry. */
-export const isCounted = ({ fate, cells }: Column): boolean =>
-  fate !== null && !cells.some((cell) => cell?.kind === 'compacted');
+export const isCounted = ({ outcome, cells }: LogsColumn): boolean =>
+  outcome !== null && !cells.some((cell) => cell?.kind === 'compacted');
 
-export function ColumnFrames({ sheet }: { readonly sheet: LogsSheet }) {
+export function ColumnFrames({ sheet }: { readonly sheet: LogsContext }) {
   const { facts, columns, marked, layout, isMarked } = sheet;
   const { narrow } = layout;
   const isAboutRow = facts.rows.some(
@@ -125,28 +144,30 @@ export function ColumnFrames({ sheet }: { readonly sheet: LogsSheet }) {
   );
   return columns.map((column, at) => {
     const { from, to } = column;
-    const fate = isCounted(column) ? column.fate : null;
+    const outcome = isCounted(column) ? column.outcome : null;
     const box = boxOver(layout, [at, 0]);
     const names =
       from === to
         ? [t('Entry {index}', { index: from }), `${from}`]
         : [t('Entries {from}–{to}', { from, to }), `${from}–${to}`];
     const most = marked[at] === true ? (narrow ? 19 : 26) : narrow ? 13 : 18;
-    const name = fitted(names, [leastType(narrow), most], box.width - 8);
+    const name = fitted(names, [minFontSize(narrow), most], box.width - 8);
     // Outlining every committed entry would highlight none of them.
-    const isOpen = fate?.disks.length !== facts.voters;
+    const isOpen = outcome?.disks.length !== facts.voters;
     const isSubject = from === facts.subject?.entry.index && !isAboutRow && facts.read === null;
     const isInQuestion =
       marked[at] === true ? isOpen || isMarked('mark:majority') : isOpen && isSubject;
     return (
       <g key={from}>
-        <Thing refs={[`entry:${from}`]}>
+        <Markable refs={[`entry:${from}`]}>
           <CenteredLabel x={centreOf(box).x} y={layout.heading} {...name} />
-        </Thing>
-        {fate?.hasMajority === true && isInQuestion && (
-          <Majority sheet={sheet} at={at} fate={fate} />
+        </Markable>
+        {outcome?.hasMajority === true && isInQuestion && (
+          <Majority sheet={sheet} at={at} outcome={outcome} />
         )}
-        {facts.showsCounts && fate !== null && <Foot sheet={sheet} at={at} fate={fate} />}
+        {facts.showsCounts && outcome !== null && (
+          <ColumnFooter sheet={sheet} at={at} outcome={outcome} />
+        )}
       </g>
     );
   });

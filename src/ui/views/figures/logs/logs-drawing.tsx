@@ -2,32 +2,40 @@
 
 import { grown } from '../../../drawing/geometry.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Column } from '../../../../projections/pictures/figures/logs/logs-columns.ts';
-import type { LogsFacts, Row } from '../../../../projections/pictures/figures/logs/logs-facts.ts';
+import type { LogsColumn } from '../../../../projections/pictures/figures/logs/logs-columns.ts';
+import type {
+  LogsFacts,
+  LogsRow,
+} from '../../../../projections/pictures/figures/logs/logs-facts.ts';
 import { statusLabel } from '../../../../projections/pictures/figures/logs/logs-labels.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { DrawingProps } from '../kit/drawing.ts';
 import { cardLook, NameCard } from '../kit/name-card.tsx';
-import { Sheet, Thing, Tile, Title } from '../kit/sheet.tsx';
+import { FigureSvg, Markable, Tile, Title } from '../kit/primitives.tsx';
 import { ClientRow, RowCells } from './log-cells.tsx';
 import { ColumnFrames, CommitBand, isCounted } from './log-columns.tsx';
 import {
   copyHandles,
-  copyOf,
-  DropPlaces,
+  copyPlanOf,
+  DropTargets,
   powerHandles,
   PowerTrack,
-  type Copy,
+  type CopyHandlePlan,
 } from './logs-handles.tsx';
-import { areReadable, boxOver, logsLayout, type Side } from './logs-layout.ts';
-import type { LogsSheet } from './logs-sheet.ts';
+import { areReadable, boxOver, logsLayout, type LogsSidePanel } from './logs-layout.ts';
+import type { LogsContext } from './logs-context.ts';
 import { LinkBetween } from './marked-link.tsx';
-import { NextWinners } from './next-winners.tsx';
+import { NextWinners } from './next-winners-panel.tsx';
 import { CommitPoints, DataColumn, ReadIndex, ReadProgress } from './read-parts.tsx';
 import { LOGS } from '../../../../projections/pictures/figures/logs/logs-figure.ts';
 import { figureView } from '../figure-view.tsx';
 
-function LogRow(props: { sheet: LogsSheet; row: Row; at: number; copy: Copy | null }) {
+function LogRow(props: {
+  sheet: LogsContext;
+  row: LogsRow;
+  at: number;
+  copy: CopyHandlePlan | null;
+}) {
   const { sheet, row, at, copy } = props;
   const { layout, columns, isMarked } = sheet;
   const store = `store:${row.store}`;
@@ -48,7 +56,7 @@ function LogRow(props: { sheet: LogsSheet; row: Row; at: number; copy: Copy | nu
       />
       <RowCells sheet={sheet} row={row} at={at} reserved={copy?.column ?? null} />
       {isMarked(log) && last >= 0 && (
-        <Thing refs={[log]}>
+        <Markable refs={[log]}>
           <Tile
             {...grown(boxOver(layout, [0, at], [last, at]), layout.rowGap / 2 - 2)}
             hue="ink"
@@ -56,7 +64,7 @@ function LogRow(props: { sheet: LogsSheet; row: Row; at: number; copy: Copy | nu
             radius={8}
             isMarked
           />
-        </Thing>
+        </Markable>
       )}
     </>
   );
@@ -65,8 +73,8 @@ function LogRow(props: { sheet: LogsSheet; row: Row; at: number; copy: Copy | nu
 /** Only one side panel fits beside the logs, and a handle takes priority. */
 function sideOf(
   { facts, handles, isSecret }: DrawingProps<LogsFacts>,
-  copy: Copy | null,
-): Side | null {
+  copy: CopyHandlePlan | null,
+): LogsSidePanel | null {
   if (handles.some(({ place }) => place === 'power')) return 'power';
   if (copy !== null && copy.home === null) return 'copy';
   if (facts.data !== null) return facts.read === null ? 'data' : 'read';
@@ -74,7 +82,7 @@ function sideOf(
   return facts.showsWinners && facts.prospects.length > 0 && !isSecret ? 'winners' : null;
 }
 
-function planFor(props: DrawingProps<LogsFacts>, columns: readonly Column[]) {
+function planFor(props: DrawingProps<LogsFacts>, columns: readonly LogsColumn[]) {
   const { facts, room, narrow, isMarked, handles } = props;
   const { rows, subject, writes } = facts;
   const isAboutSubject = isMarked('mark:majority') || isMarked('mark:lost');
@@ -85,7 +93,7 @@ function planFor(props: DrawingProps<LogsFacts>, columns: readonly Column[]) {
       (isAboutSubject && from === subject?.entry.index),
   );
   const held = handles.find(({ place }) => place === 'copy');
-  const copy = held === undefined ? null : copyOf(facts, columns, held);
+  const copy = held === undefined ? null : copyPlanOf(facts, columns, held);
   const side = sideOf(props, copy);
   const needs = {
     room,
@@ -131,7 +139,7 @@ function LogsDrawing(props: DrawingProps<LogsFacts>) {
   const switches = powerHandles(sheet, handles);
   const placed = [...copyHandles(sheet, copy), ...switches];
   return (
-    <Sheet width={layout.width} height={layout.height} narrow={layout.narrow} handles={placed}>
+    <FigureSvg width={layout.width} height={layout.height} narrow={layout.narrow} handles={placed}>
       {layout.title !== null && (
         <Title
           x={layout.cards.x}
@@ -154,13 +162,13 @@ function LogsDrawing(props: DrawingProps<LogsFacts>) {
       {read !== null && <CommitPoints sheet={sheet} read={read} />}
       {read !== null && <ReadProgress sheet={sheet} read={read} />}
       {data !== null && hasData && <DataColumn sheet={sheet} data={data} />}
-      {copy !== null && <DropPlaces sheet={sheet} copy={copy} />}
+      {copy !== null && <DropTargets sheet={sheet} copy={copy} />}
       {switches.map((handle) => (
         <PowerTrack key={handle.held.name} sheet={sheet} handle={handle} />
       ))}
       {side === 'winners' && <NextWinners sheet={sheet} />}
       {side === 'link' && link !== null && <LinkBetween sheet={sheet} link={link} />}
-    </Sheet>
+    </FigureSvg>
   );
 }
 

@@ -2,20 +2,20 @@
 
 import { fitted } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Column } from '../../../../projections/pictures/figures/logs/logs-columns.ts';
+import type { LogsColumn } from '../../../../projections/pictures/figures/logs/logs-columns.ts';
 import type { LogsFacts } from '../../../../projections/pictures/figures/logs/logs-facts.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import { centreOf, type Box, type Point } from '../../../drawing/geometry.ts';
-import { leastType, type FigureHandle, type Held } from '../kit/drawing.ts';
+import { minFontSize, type FigureHandle, type HandleRef } from '../kit/drawing.ts';
 import { handleSize } from '../../../drawing/handle.tsx';
-import { Arrow, LabeledTile } from '../kit/sheet.tsx';
+import { Arrow, LabeledTile } from '../kit/primitives.tsx';
 import { boxOver } from './logs-layout.ts';
-import type { LogsSheet } from './logs-sheet.ts';
+import type { LogsContext } from './logs-context.ts';
 
 /** The column and row indexes for dragging a copy of the leader's newest entry. */
-export interface Copy {
-  readonly held: Held;
+export interface CopyHandlePlan {
+  readonly held: HandleRef;
   readonly column: number;
   readonly source: number;
   /** The rows that are among the handle's values and still lack the entry. */
@@ -24,7 +24,11 @@ export interface Copy {
   readonly home: number | null;
 }
 
-export function copyOf(facts: LogsFacts, columns: readonly Column[], held: Held): Copy | null {
+export function copyPlanOf(
+  facts: LogsFacts,
+  columns: readonly LogsColumn[],
+  held: HandleRef,
+): CopyHandlePlan | null {
   const source = facts.rows.findIndex(({ store }) => store === facts.leader);
   const column = columns.findLastIndex(({ cells }) => (cells[source] ?? null) !== null);
   const cells = columns[column]?.cells;
@@ -35,14 +39,14 @@ export function copyOf(facts: LogsFacts, columns: readonly Column[], held: Held)
   return { held, column, source, targets, home };
 }
 
-function homeOf({ layout }: LogsSheet, { column, source, home }: Copy): Point {
+function homeOf({ layout }: LogsContext, { column, source, home }: CopyHandlePlan): Point {
   const box = boxOver(layout, [column, home ?? source]);
   return centreOf(home === null ? { ...box, ...layout.side } : box);
 }
 
-export function DropPlaces({ sheet, copy }: { sheet: LogsSheet; copy: Copy }) {
+export function DropTargets({ sheet, copy }: { sheet: LogsContext; copy: CopyHandlePlan }) {
   const { facts, layout } = sheet;
-  const least = leastType(layout.narrow);
+  const least = minFontSize(layout.narrow);
   const [first] = copy.targets;
   if (first === undefined) return null;
   const source = boxOver(layout, [copy.column, copy.source]);
@@ -77,7 +81,7 @@ export function DropPlaces({ sheet, copy }: { sheet: LogsSheet; copy: Copy }) {
   );
 }
 
-export function copyHandles(sheet: LogsSheet, copy: Copy | null): FigureHandle[] {
+export function copyHandles(sheet: LogsContext, copy: CopyHandlePlan | null): FigureHandle[] {
   if (copy === null || copy.targets.length === 0) return [];
   const { facts, layout } = sheet;
   const { narrow, gap } = layout;
@@ -94,8 +98,8 @@ export function copyHandles(sheet: LogsSheet, copy: Copy | null): FigureHandle[]
 }
 
 export function powerHandles(
-  { facts, layout }: LogsSheet,
-  handles: readonly Held[],
+  { facts, layout }: LogsContext,
+  handles: readonly HandleRef[],
 ): FigureHandle[] {
   const { side, narrow } = layout;
   return handles.flatMap((held) => {
@@ -110,7 +114,7 @@ export function powerHandles(
   });
 }
 
-export function PowerTrack({ sheet, handle }: { sheet: LogsSheet; handle: FigureHandle }) {
+export function PowerTrack({ sheet, handle }: { sheet: LogsContext; handle: FigureHandle }) {
   const { held, spot } = handle;
   const other = held.values.find((value) => value !== held.value) ?? '';
   const height = handleSize('', sheet.layout.narrow).height - 8;

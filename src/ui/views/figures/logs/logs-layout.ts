@@ -5,7 +5,7 @@ import type { Box } from '../../../drawing/geometry.ts';
 import type { Size } from '../../../components/use-size.ts';
 
 /** The content shown to the right of the logs. */
-export type Side = 'winners' | 'link' | 'power' | 'copy' | 'data' | 'read';
+export type LogsSidePanel = 'winners' | 'link' | 'power' | 'copy' | 'data' | 'read';
 
 export interface LogsNeeds {
   readonly room: Size;
@@ -13,7 +13,7 @@ export interface LogsNeeds {
   readonly rows: number;
   /** Whether each column is marked. A marked column is wider than the others. */
   readonly marked: readonly boolean[];
-  readonly side: Side | null;
+  readonly side: LogsSidePanel | null;
   readonly hasClient: boolean;
   /** Whether a read's progress replaces the client's row. */
   readonly hasRead: boolean;
@@ -49,21 +49,22 @@ export interface LogsLayout extends Size {
   readonly gap: number;
 }
 
-const SIDE_WIDTHS: Readonly<Record<Side, readonly [phone: number, narrow: number, wide: number]>> =
-  {
-    winners: [78, 120, 226],
-    link: [84, 110, 170],
-    power: [80, 100, 130],
-    data: [66, 100, 200],
-    read: [66, 100, 330],
-    copy: [78, 90, 170],
-  };
+const SIDE_WIDTHS: Readonly<
+  Record<LogsSidePanel, readonly [phone: number, narrow: number, wide: number]>
+> = {
+  winners: [78, 120, 226],
+  link: [84, 110, 170],
+  power: [80, 100, 130],
+  data: [66, 100, 200],
+  read: [66, 100, 330],
+  copy: [78, 90, 170],
+};
 
 /** Below this width, a narrow figure uses its phone sizes. */
 const PHONE = 480;
 const MARKED = 1.3;
 
-function across({ room, narrow, marked, side }: LogsNeeds) {
+function horizontalLayout({ room, narrow, marked, side }: LogsNeeds) {
   const grade = narrow ? Number(room.width >= PHONE) : 2;
   const gap = [8, 12, 22][grade] ?? 0;
   const edge = narrow ? 4 : 6;
@@ -86,7 +87,7 @@ function across({ room, narrow, marked, side }: LogsNeeds) {
   };
 }
 
-function down({ room, narrow, rows, hasClient, hasRead, hasFoot }: LogsNeeds) {
+function verticalLayout({ room, narrow, rows, hasClient, hasRead, hasFoot }: LogsNeeds) {
   const isLow = narrow || room.height < (hasRead ? 420 : 300) + 44 * rows;
   const title = isLow ? 0 : 40;
   const [tab, heading] = isLow ? [20, narrow ? 26 : 32] : [28, 36];
@@ -118,13 +119,13 @@ function down({ room, narrow, rows, hasClient, hasRead, hasFoot }: LogsNeeds) {
 
 /** Whether each column is wide enough for an entry such as “ann = 100”. */
 export const areReadable = (needs: LogsNeeds): boolean =>
-  across(needs).columns.every(({ width }) => width >= (needs.narrow ? 70 : 104));
+  horizontalLayout(needs).columns.every(({ width }) => width >= (needs.narrow ? 70 : 104));
 
 export const logsLayout = (needs: LogsNeeds): LogsLayout => ({
   width: needs.room.width,
   narrow: needs.narrow,
-  ...across(needs),
-  ...down(needs),
+  ...horizontalLayout(needs),
+  ...verticalLayout(needs),
 });
 
 const NOWHERE: Box = { x: 0, y: 0, width: 0, height: 0 };

@@ -3,11 +3,11 @@
 import { t } from '../../../../language/translate.ts';
 import type { MarkedLink } from '../../../../projections/pictures/figures/logs/logs-facts.ts';
 import { duration, nodeName } from '../../../../projections/state/format.ts';
-import { Arrow } from '../kit/sheet.tsx';
+import { Arrow } from '../kit/primitives.tsx';
 import { WordBox } from './log-cells.tsx';
-import type { LogsSheet } from './logs-sheet.ts';
+import type { LogsContext } from './logs-context.ts';
 
-export function LinkBetween({ sheet, link }: { sheet: LogsSheet; link: MarkedLink }) {
+export function LinkBetween({ sheet, link }: { sheet: LogsContext; link: MarkedLink }) {
   const { facts, layout, isMarked } = sheet;
   const { side, narrow, gap } = layout;
   const [from, to] = [link.from, link.to].map(

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { fitted, textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { StoreData } from '../../../../projections/pictures/figures/kit/store-data.ts';
-import type { Read } from '../../../../projections/pictures/figures/logs/newest-read.ts';
+import type { NewestRead } from '../../../../projections/pictures/figures/logs/newest-read.ts';
 import {
   readAnswer,
   readHead,
@@ -14,15 +14,15 @@ import { nodeName, shown } from '../../../../projections/state/format.ts';
 import { Icon } from '../../../components/icon.tsx';
 import { grown, type Box } from '../../../drawing/geometry.ts';
 import { KeyTile } from '../../../drawing/key-tile.tsx';
-import { leastType } from '../kit/drawing.ts';
+import { minFontSize } from '../kit/drawing.ts';
 import { NameCard } from '../kit/name-card.tsx';
-import { Arrow, CenteredLabel, LabeledTile, Placed, Thing, Tile } from '../kit/sheet.tsx';
+import { Arrow, CenteredLabel, LabeledTile, HtmlBox, Markable, Tile } from '../kit/primitives.tsx';
 import { boxOver } from './logs-layout.ts';
-import type { LogsSheet } from './logs-sheet.ts';
+import type { LogsContext } from './logs-context.ts';
 
 interface Props {
-  readonly sheet: LogsSheet;
-  readonly read: Read;
+  readonly sheet: LogsContext;
+  readonly read: NewestRead;
 }
 
 /** Each store has its own commit index, which is the one that a read there depends on. */
@@ -36,7 +36,7 @@ export const CommitPoints = ({ sheet: { layout, columns }, read }: Props): React
   });
 
 /** If there is room, the reading client is drawn beside the data that it asks for. */
-export function DataColumn({ sheet, data }: { sheet: LogsSheet; data: StoreData }): ReactNode {
+export function DataColumn({ sheet, data }: { sheet: LogsContext; data: StoreData }): ReactNode {
   const { read } = sheet.facts;
   const { layout, isMarked } = sheet;
   const { side, narrow, heading } = layout;
@@ -57,7 +57,7 @@ export function DataColumn({ sheet, data }: { sheet: LogsSheet; data: StoreData 
             {hasArrows && value !== null && (
               <Arrow from={{ x: side.x - 10, y }} to={{ x: x - 12, y }} hue="commit" weight={3} />
             )}
-            <Placed
+            <HtmlBox
               refs={['mark:data']}
               box={box}
               size={narrow ? 13 : 20}
@@ -67,7 +67,7 @@ export function DataColumn({ sheet, data }: { sheet: LogsSheet; data: StoreData 
                 <p
                   className="logs-remark"
                   data-tone="cloth"
-                  style={{ fontSize: leastType(narrow) }}
+                  style={{ fontSize: minFontSize(narrow) }}
                 >
                   {t('as of entry {applied}', { applied })}
                 </p>
@@ -79,7 +79,7 @@ export function DataColumn({ sheet, data }: { sheet: LogsSheet; data: StoreData 
                   isRow={box.height < 48}
                 />
               )}
-            </Placed>
+            </HtmlBox>
             {isAsked && !narrow && <Reader sheet={sheet} read={read} data={box} />}
           </g>
         );
@@ -98,9 +98,9 @@ function Reader({ sheet: { layout, isMarked }, read, data }: Props & { data: Box
   const answer = readAnswer(read);
   const hue = answer !== null ? 'commit' : outcome === null ? 'lock' : 'fault';
   const words = answer ?? (outcome === null ? t('waiting') : t('failed'));
-  const label = fitted([words], [leastType(false), 20], reader.x - store.x - 6);
+  const label = fitted([words], [minFontSize(false), 20], reader.x - store.x - 6);
   return (
-    <Thing refs={['mark:read']}>
+    <Markable refs={['mark:read']}>
       <Arrow
         {...(answer === null ? { from: reader, to: store } : { from: store, to: reader })}
         hue={hue}
@@ -117,7 +117,7 @@ function Reader({ sheet: { layout, isMarked }, read, data }: Props & { data: Box
         narrow={false}
         isMarked={isMarked(`client:${client}`)}
       />
-    </Thing>
+    </Markable>
   );
 }
 
@@ -126,18 +126,18 @@ export function ReadIndex({ sheet: { layout, columns }, read }: Props): ReactNod
   if (span === undefined) return null;
   const { tab, foot, narrow } = layout;
   const words = t('read index');
-  const size = leastType(narrow) + Number(!narrow);
+  const size = minFontSize(narrow) + Number(!narrow);
   const width = Math.max(span.width, textWidth(words, size, true) + 8);
   const box = { ...tab, x: span.x + (span.width - width) / 2, width };
   return (
-    <Thing refs={['mark:read-index']}>
+    <Markable refs={['mark:read-index']}>
       <Tile {...box} height={foot.y - tab.y} hue="replication" look="wash" />
       <LabeledTile box={box} hue="replication" look="solid" size={size} text={words} />
-    </Thing>
+    </Markable>
   );
 }
 
-const SIGNS = {
+const STATUS_ICONS = {
   done: { icon: 'check', tone: 'commit' },
   waiting: { icon: 'clock', tone: 'lock' },
   failed: { icon: 'close', tone: 'fault' },
@@ -147,9 +147,9 @@ export function ReadProgress({ sheet: { layout, isMarked }, read }: Props): Reac
   const { cards, side, client, narrow } = layout;
   if (read.operation === null) return null;
   const box = { ...client, x: cards.x, width: side.x + side.width - cards.x };
-  const size = narrow ? leastType(true) : client.height > 130 ? 17 : 15;
+  const size = narrow ? minFontSize(true) : client.height > 130 ? 17 : 15;
   return (
-    <Placed
+    <HtmlBox
       refs={['mark:read', `client:${read.operation.client}`]}
       box={box}
       size={size}
@@ -158,12 +158,12 @@ export function ReadProgress({ sheet: { layout, isMarked }, read }: Props): Reac
       <div className="logs-read">
         <b>{readHead(read)}</b>
         {readSteps(read).map(({ text, state }) => (
-          <p key={text} data-tone={SIGNS[state].tone}>
-            <Icon name={SIGNS[state].icon} />
+          <p key={text} data-tone={STATUS_ICONS[state].tone}>
+            <Icon name={STATUS_ICONS[state].icon} />
             {text}
           </p>
         ))}
       </div>
-    </Placed>
+    </HtmlBox>
   );
 }

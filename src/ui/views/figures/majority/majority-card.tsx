@@ -9,7 +9,7 @@ import {
   type MajorityFacts,
 } from '../../../../projections/pictures/figures/majority/majority-facts.ts';
 import {
-  absenceOf,
+  placeholderText,
   detailsOf,
   remarkOf,
   statusWord,
@@ -19,9 +19,9 @@ import { nodeName, shown } from '../../../../projections/state/format.ts';
 import { Icon } from '../../../components/icon.tsx';
 import { KeyTile } from '../../../drawing/key-tile.tsx';
 import { StoreCard } from '../../../drawing/store-card.tsx';
-import type { DrawingProps, Held } from '../kit/drawing.ts';
+import type { DrawingProps, HandleRef } from '../kit/drawing.ts';
 import { cardLook } from '../kit/name-card.tsx';
-import { HtmlThing } from '../kit/sheet.tsx';
+import { HtmlMarkable } from '../kit/primitives.tsx';
 
 interface Props extends DrawingProps<MajorityFacts> {
   readonly card: Card;
@@ -44,7 +44,7 @@ function Value({ facts, card: { copy, store }, width, size, isMarked }: Props): 
   const value = shown(copy.value);
   const fontSize = Math.max(size, Math.min(2.6 * size, (0.6 * width) / textWidth(value, 1, true)));
   return (
-    <HtmlThing
+    <HtmlMarkable
       refs={[isOpen ? 'mark:open' : `store:${store}`]}
       className="majority-value"
       data-marked={(isOpen && isMarked('mark:open')) || undefined}
@@ -54,7 +54,7 @@ function Value({ facts, card: { copy, store }, width, size, isMarked }: Props): 
         value={<span style={{ fontSize }}>{value}</span>}
         state={isOpen ? 'disk' : 'applied'}
       />
-    </HtmlThing>
+    </HtmlMarkable>
   );
 }
 
@@ -65,13 +65,13 @@ const ACTIONS = {
   heal: { icon: 'heal', name: (store: string) => t('Reconnect {store}', { store }) },
 } as const;
 
-function actionOf(card: Card, { place }: Held): keyof typeof ACTIONS {
+function actionOf(card: Card, { place }: HandleRef): keyof typeof ACTIONS {
   if (place === 'link') return card.isCutOff ? 'heal' : 'isolate';
   return lookOf(card) === 'down' ? 'restart' : 'kill';
 }
 
 /** The whole card is the button, so that it is easy to tap even with seven cards. */
-function Switch({ card, held }: { card: Card; held: Held }): ReactNode {
+function Switch({ card, held }: { card: Card; held: HandleRef }): ReactNode {
   const action = actionOf(card, held);
   if (!held.values.includes(action)) return null;
   const { icon, name } = ACTIONS[action];
@@ -90,10 +90,10 @@ export function MajorityCard(props: Props): ReactNode {
   const ref = `store:${card.store}`;
   const status = statusWord(facts, card);
   const remark = width < SLIM ? null : remarkOf(facts, card);
-  const absence = width < SLIM ? null : absenceOf(facts, card);
+  const absence = width < SLIM ? null : placeholderText(facts, card);
   const held = handles.find(({ of }) => of === card.store);
   return (
-    <HtmlThing
+    <HtmlMarkable
       refs={[ref]}
       className="majority-card"
       style={{ gridColumn: facts.cards.indexOf(card) + 1 }}
@@ -118,6 +118,6 @@ export function MajorityCard(props: Props): ReactNode {
         </div>
       </StoreCard>
       {held && <Switch card={card} held={held} />}
-    </HtmlThing>
+    </HtmlMarkable>
   );
 }

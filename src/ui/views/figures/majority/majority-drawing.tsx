@@ -14,10 +14,10 @@ import {
   type Outline,
 } from '../../../../projections/pictures/figures/majority/majority-outlines.ts';
 import {
-  headingOf,
+  majorityHeading,
   moveRemark,
   requestRemark,
-  type Remark,
+  type CardRemark,
 } from '../../../../projections/pictures/figures/majority/majority-words.ts';
 import { rowNames } from '../../../../projections/pictures/cluster/rows.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
@@ -25,8 +25,8 @@ import type { NodeId } from '../../../../tikv/ids.ts';
 import { Icon } from '../../../components/icon.tsx';
 import { RegionName } from '../../../drawing/region-name.tsx';
 import { StoreCard } from '../../../drawing/store-card.tsx';
-import { leastType, runsOf, type DrawingProps } from '../kit/drawing.ts';
-import { HtmlThing } from '../kit/sheet.tsx';
+import { minFontSize, runsOf, type DrawingProps } from '../kit/drawing.ts';
+import { HtmlMarkable } from '../kit/primitives.tsx';
 import { MajorityCard } from './majority-card.tsx';
 import { ExchangeLines, VoterList } from './majority-rows.tsx';
 import { Stacks, stacksHeight } from './majority-stacks.tsx';
@@ -44,7 +44,7 @@ const gridRuns = ({ cards }: MajorityFacts, stores: readonly NodeId[]): [number,
     last + 2,
   ]);
 
-const across = (from = 1, to = 1): CSSProperties => ({ gridColumn: `${from} / ${to}` });
+const gridSpan = (from = 1, to = 1): CSSProperties => ({ gridColumn: `${from} / ${to}` });
 
 /**
  * An outline is shaped like a comb, with a band for its label and a tooth around each run of its cards. This way the
@@ -59,7 +59,7 @@ function Comb({
   const ref = `mark:${outline.mark}`;
   const runs = gridRuns(facts, outline.stores);
   return (
-    <HtmlThing
+    <HtmlMarkable
       refs={[ref]}
       className="majority-outline"
       aria-hidden="true"
@@ -67,14 +67,14 @@ function Comb({
       data-lower={isLower || undefined}
       data-marked={isMarked(ref) || undefined}
     >
-      <p style={across(runs[0]?.[0], runs.at(-1)?.[1])}>{outline.label}</p>
+      <p style={gridSpan(runs[0]?.[0], runs.at(-1)?.[1])}>{outline.label}</p>
       {runs.map(([from, to]) => (
-        <b key={from} style={across(from, to)} />
+        <b key={from} style={gridSpan(from, to)} />
       ))}
       {runs.slice(1).map(([to], i) => (
-        <i key={to} style={across(runs[i]?.[1], to)} />
+        <i key={to} style={gridSpan(runs[i]?.[1], to)} />
       ))}
-    </HtmlThing>
+    </HtmlMarkable>
   );
 }
 
@@ -82,20 +82,20 @@ function Overlap({ facts }: Props): ReactNode {
   const runs = gridRuns(facts, overlapOf(facts) ?? []);
   if (runs.length === 0) return null;
   return (
-    <HtmlThing
+    <HtmlMarkable
       refs={['mark:both']}
       className="majority-both"
       aria-hidden="true"
-      style={across(runs[0]?.[0], runs.at(-1)?.[1])}
+      style={gridSpan(runs[0]?.[0], runs.at(-1)?.[1])}
     >
       {runs.map(([from, to]) => (
         <i
           key={from}
-          style={across(from + 1 - (runs[0]?.[0] ?? 1), to + 1 - (runs[0]?.[0] ?? 1))}
+          style={gridSpan(from + 1 - (runs[0]?.[0] ?? 1), to + 1 - (runs[0]?.[0] ?? 1))}
         />
       ))}
       <p>{t('In both, so the write survives')}</p>
-    </HtmlThing>
+    </HtmlMarkable>
   );
 }
 
@@ -111,11 +111,11 @@ const Cuts = ({ facts: { cards } }: Props): ReactNode =>
       ),
   );
 
-function Actor(props: Props & { name: string; of: string; remark: Remark | null }): ReactNode {
+function Actor(props: Props & { name: string; of: string; remark: CardRemark | null }): ReactNode {
   const { name, of, remark, isMarked } = props;
   const words = remark && <b data-tone={remark.hue}>{remark.text}</b>;
   return (
-    <HtmlThing
+    <HtmlMarkable
       refs={[of]}
       className="majority-actor"
       style={{ width: `${textWidth(remark?.text ?? '', 1.1, true) + 4.5}em` }}
@@ -123,14 +123,14 @@ function Actor(props: Props & { name: string; of: string; remark: Remark | null 
       data-marked={isMarked(of) || undefined}
     >
       <StoreCard look="follower" name={name} words={words} />
-    </HtmlThing>
+    </HtmlMarkable>
   );
 }
 
 function MajorityDrawing(props: Props): ReactNode {
   const { facts, room, narrow, isSecret } = props;
   const { cards, bounds, region, request } = facts;
-  const heading = headingOf(facts);
+  const heading = majorityHeading(facts);
   const client = request?.client ?? 'c1';
   const hasStacks = shows(facts, 'stacks') && !isSecret;
   const outlines = outlinesOf(facts).slice(0, 2);
@@ -140,7 +140,7 @@ function MajorityDrawing(props: Props): ReactNode {
   const width = column - 2 * margin;
   const free = room.height - (hasStacks ? stacksHeight(props) : 0);
   const size = Math.floor(
-    Math.max(leastType(narrow), Math.min(24, width / 10.5, free / (hasStacks ? 20 : 25))),
+    Math.max(minFontSize(narrow), Math.min(24, width / 10.5, free / (hasStacks ? 20 : 25))),
   );
   const style = {
     ...room,
@@ -152,11 +152,11 @@ function MajorityDrawing(props: Props): ReactNode {
   return (
     <div className="majority" style={style}>
       {heading && bounds && (
-        <HtmlThing refs={[`region:r${region}`]} className="majority-heading" aria-hidden="true">
+        <HtmlMarkable refs={[`region:r${region}`]} className="majority-heading" aria-hidden="true">
           <RegionName keys={rowNames(bounds)[0] ?? ''} region={region}>
             {heading.about && <span>· {heading.about}</span>}
           </RegionName>
-        </HtmlThing>
+        </HtmlMarkable>
       )}
       <div className="majority-grid">
         {!hasLists &&

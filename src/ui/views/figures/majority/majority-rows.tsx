@@ -9,7 +9,7 @@ import type { Outline } from '../../../../projections/pictures/figures/majority/
 import { nodeName } from '../../../../projections/state/format.ts';
 import { Icon } from '../../../components/icon.tsx';
 import type { DrawingProps } from '../kit/drawing.ts';
-import { HtmlThing } from '../kit/sheet.tsx';
+import { HtmlMarkable } from '../kit/primitives.tsx';
 
 type Props = DrawingProps<MajorityFacts>;
 
@@ -17,7 +17,7 @@ type Props = DrawingProps<MajorityFacts>;
 export function VoterList({ facts, isMarked, list }: Props & { list: Outline }): ReactNode {
   const ref = `mark:${list.mark}`;
   return (
-    <HtmlThing
+    <HtmlMarkable
       refs={[ref]}
       className="majority-list"
       aria-hidden="true"
@@ -32,7 +32,7 @@ export function VoterList({ facts, isMarked, list }: Props & { list: Outline }):
           <span key={store}>{t('not a voter')}</span>
         ),
       )}
-    </HtmlThing>
+    </HtmlMarkable>
   );
 }
 

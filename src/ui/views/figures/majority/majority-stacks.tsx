@@ -10,9 +10,9 @@ import {
   stackSizes,
 } from '../../../../projections/pictures/figures/majority/majority-words.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
-import { leastType, type DrawingProps, type Held } from '../kit/drawing.ts';
+import { minFontSize, type DrawingProps, type HandleRef } from '../kit/drawing.ts';
 import { handleSize } from '../../../drawing/handle.tsx';
-import { HtmlThing, Sheet } from '../kit/sheet.tsx';
+import { HtmlMarkable, FigureSvg } from '../kit/primitives.tsx';
 
 type Props = DrawingProps<MajorityFacts>;
 
@@ -32,7 +32,7 @@ export function Stacks(props: Props): ReactNode {
     height: stacksHeight(props),
     gridTemplateColumns: `${names}px`,
     gridAutoColumns: column,
-    fontSize: leastType(narrow) + (narrow ? 0 : 1),
+    fontSize: minFontSize(narrow) + (narrow ? 0 : 1),
   };
   return (
     <div className="majority-stacks" style={style}>
@@ -52,7 +52,7 @@ export function Stacks(props: Props): ReactNode {
           </b>
         )}
         {sizes.map((replicas) => (
-          <HtmlThing
+          <HtmlMarkable
             key={replicas}
             refs={['mark:spare']}
             className="majority-stack"
@@ -70,7 +70,7 @@ export function Stacks(props: Props): ReactNode {
               ))}
             </div>
             <b data-tone={spareOf(replicas) > 0 ? 'commit' : 'cloth'}>{spareOf(replicas)}</b>
-          </HtmlThing>
+          </HtmlMarkable>
         ))}
         {held && <hr style={{ margin: `0 ${column / 2}px`, width: column * (sizes.length - 1) }} />}
         {sizes.map((each) => (
@@ -93,9 +93,9 @@ export function Stacks(props: Props): ReactNode {
 }
 
 /** The pill follows the drag until the cluster responds. After that, it shows the actual number of voters. */
-function pillOf({ wishes, count }: MajorityFacts, { value }: Held): HandleValue {
+function pillOf({ targets, count }: MajorityFacts, { value }: HandleRef): HandleValue {
   const now = count?.voters.length ?? 0;
-  return value === null || wishes.includes(Number(value)) ? now : value;
+  return value === null || targets.includes(Number(value)) ? now : value;
 }
 
 const TRACK = 44;
@@ -106,7 +106,7 @@ function Slider({
   held,
   column,
   width,
-}: Props & { held: Held; column: number; width: number }): ReactNode {
+}: Props & { held: HandleRef; column: number; width: number }): ReactNode {
   const value = pillOf(facts, held);
   const askedAt = useRef<MajorityFacts | null>(null);
   // A pill that has snapped back is still being dragged, and must not request the same number repeatedly.
@@ -122,5 +122,5 @@ function Slider({
     spot: (each: HandleValue) => ({ x: (Number(each) - 0.5) * column, y: TRACK / 2 }),
     name: t('Number of replicas'),
   };
-  return <Sheet width={width} height={TRACK} narrow={narrow} handles={[handle]} />;
+  return <FigureSvg width={width} height={TRACK} narrow={narrow} handles={[handle]} />;
 }

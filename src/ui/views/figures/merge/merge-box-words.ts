@@ -8,7 +8,7 @@ import {
   type MergeFacts,
 } from '../../../../projections/pictures/figures/merge/merge-facts.ts';
 import { duration, nodeName } from '../../../../projections/state/format.ts';
-import type { Wish } from '../kit/notes.tsx';
+import type { NoteRequest } from '../kit/notes.tsx';
 import type { MergeProps, PlacedBox } from './merge-layout.ts';
 
 const hasEpochs = ({ show, boxes, from }: MergeFacts): boolean =>
@@ -80,7 +80,10 @@ export function frozenWords({ facts, isSecret }: MergeProps, box: PlacedBox): st
 }
 
 /** Shows only the epochs that matter: those of the merge target, or of the Region that splits. */
-export function epochWords({ facts, isMarked }: MergeProps, box: PlacedBox): Omit<Wish, 'spots'> {
+export function epochWords(
+  { facts, isMarked }: MergeProps,
+  box: PlacedBox,
+): Omit<NoteRequest, 'spots'> {
   const { subject } = facts;
   const about = subject?.kind === 'merge' ? subject.target : (subject?.region ?? box.region);
   if (box.region !== about || box.origin === 'merged' || !hasEpochs(facts)) return { texts: [] };

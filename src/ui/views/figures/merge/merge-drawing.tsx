@@ -3,24 +3,36 @@
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
 import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
-import type { KeyRow, Origin } from '../../../../projections/pictures/figures/merge/merge-boxes.ts';
+import type {
+  KeyRow,
+  EpochOrigin,
+} from '../../../../projections/pictures/figures/merge/merge-boxes.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { KeyTile } from '../../../drawing/key-tile.tsx';
 import { RegionBox } from '../../../drawing/region-box.tsx';
 import { RegionName } from '../../../drawing/region-name.tsx';
-import { leastType } from '../kit/drawing.ts';
-import { KeyBar, Lanes, TimeAxis } from '../kit/lanes.tsx';
+import { minFontSize } from '../kit/drawing.ts';
+import { KeyBar, Lanes, TimeAxis } from '../kit/lanes-view.tsx';
 import { NameCard } from '../kit/name-card.tsx';
 import { Notes } from '../kit/notes.tsx';
-import { Arrow, Badge, Line, Placed, Sheet, Thing, Tile, Title } from '../kit/sheet.tsx';
+import {
+  Arrow,
+  Badge,
+  Line,
+  HtmlBox,
+  FigureSvg,
+  Markable,
+  Tile,
+  Title,
+} from '../kit/primitives.tsx';
 import { layOutMerge, type MergeProps } from './merge-layout.ts';
-import { marksOf } from './merge-marks.ts';
-import { milestonesOf, wordsOf, type PlacedTally } from './merge-words-layout.ts';
+import { mergeMarksOf } from './merge-marks.ts';
+import { milestonesOf, placeMergeWords, type PlacedTally } from './merge-words-layout.ts';
 import { MERGE } from '../../../../projections/pictures/figures/merge/merge-figure.ts';
 import { figureView } from '../figure-view.tsx';
 
-const TONES: Partial<Record<Origin, Hue>> = { frozen: 'lock', merged: 'commit' };
+const TONES: Partial<Record<EpochOrigin, Hue>> = { frozen: 'lock', merged: 'commit' };
 
 function aboutWords({ facts: { subject } }: MergeProps): string {
   if (subject === null) return t('each box is a Region');
@@ -32,24 +44,24 @@ function aboutWords({ facts: { subject } }: MergeProps): string {
 function MergeDrawing(props: MergeProps): ReactNode {
   const { facts, room, narrow } = props;
   const layout = layOutMerge(props);
-  const marks = marksOf(props, layout);
+  const marks = mergeMarksOf(props, layout);
   const { clients, boxes, handles } = layout;
-  const { names, tallies, notes } = wordsOf(props, layout, marks);
+  const { names, tallies, notes } = placeMergeWords(props, layout, marks);
   const { lease, attempts, doubt, join } = marks;
   const strokes = doubt === null ? attempts : [...attempts, doubt];
   return (
-    <Sheet width={room.width} height={layout.height} narrow={narrow} handles={handles}>
+    <FigureSvg width={room.width} height={layout.height} narrow={narrow} handles={handles}>
       <Title width={room.width} narrow={narrow} about={aboutWords(props)}>
         {MERGE.title()}
       </Title>
       {boxes.map(({ box, region, epoch, origin, refs, isMarked }) => (
-        <Placed key={`${region} ${epoch}`} refs={refs} box={box} size={leastType(narrow)}>
+        <HtmlBox key={`${region} ${epoch}`} refs={refs} box={box} size={minFontSize(narrow)}>
           <RegionBox
             data-tone={TONES[origin] ?? (isMarked ? 'ink' : undefined)}
             isFilled={origin in TONES}
             style={isMarked ? { borderWidth: 3 } : undefined}
           />
-        </Placed>
+        </HtmlBox>
       ))}
       {handles.map(({ held, stem }) => (
         <Line key={held.name} {...stem} kind="strong" />
@@ -61,15 +73,15 @@ function MergeDrawing(props: MergeProps): ReactNode {
         <KeyBar key={i} {...lock} narrow={narrow} />
       ))}
       {lease !== null && (
-        <Thing refs={lease.refs}>
+        <Markable refs={lease.refs}>
           <Tile {...lease.box} hue={lease.hue} look="soft" isMarked={lease.isMarked} />
-        </Thing>
+        </Markable>
       )}
       {strokes.map(({ from, to, hue, badge, refs }, i) => (
-        <Thing key={i} refs={refs}>
+        <Markable key={i} refs={refs}>
           <Arrow from={from} to={to} hue={hue} />
           {badge && <Badge {...to} {...badge} hue={hue} />}
-        </Thing>
+        </Markable>
       ))}
       {join !== null && <Arrow {...join} weight={narrow ? 2 : 4} />}
       <Lanes layout={clients} />
@@ -81,21 +93,21 @@ function MergeDrawing(props: MergeProps): ReactNode {
       )}
       {names.map((name, i) => (
         <g key={i} pointerEvents="none">
-          <Placed box={name} size={name.size}>
+          <HtmlBox box={name} size={name.size}>
             <RegionName
               keys={name.keys}
               region={name.region}
               isStacked={name.isStacked}
               data-by-id
             />
-          </Placed>
+          </HtmlBox>
         </g>
       ))}
       {tallies.map((tally, i) => (
         <Stores key={i} {...props} tally={tally} />
       ))}
       <Notes notes={notes} />
-    </Sheet>
+    </FigureSvg>
   );
 }
 
@@ -110,16 +122,16 @@ function Key({ row, narrow, isMarked }: MergeProps & { row: KeyRow & { box: Box 
   const refs = row.key === null ? [] : [`key:${row.key}`];
   const { width, height } = row.box;
   const size = Math.max(
-    leastType(narrow),
+    minFontSize(narrow),
     Math.min(
       row.key === null ? 16 : 26,
       Math.floor(Math.min(height / 2, width / (rowName(row, narrow).length + 1))),
     ),
   );
   return (
-    <Placed refs={refs} box={row.box} size={size} isMarked={refs.some((ref) => isMarked(ref))}>
+    <HtmlBox refs={refs} box={row.box} size={size} isMarked={refs.some((ref) => isMarked(ref))}>
       <KeyTile name={rowName(row, narrow)} state={row.count === 0 ? 'absent' : 'applied'} />
-    </Placed>
+    </HtmlBox>
   );
 }
 

@@ -2,12 +2,12 @@
 
 import { t } from '../../../../language/translate.ts';
 import { requestWords } from '../../../../projections/topics/clients/request-words.ts';
-import type { Errand } from '../../../../projections/pictures/figures/merge/merge-clients.ts';
+import type { MergeOp } from '../../../../projections/pictures/figures/merge/merge-clients.ts';
 import { capital, shown } from '../../../../projections/state/format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
-import type { Bar, Lane } from '../kit/lanes-layout.ts';
+import type { LaneBar, FigureLane } from '../kit/lanes-layout.ts';
 
-function labelsOf({ request, outcome, attempts }: Errand): string[] {
+function labelsOf({ request, outcome, attempts }: MergeOp): string[] {
   if (request.type === 'put') {
     const key = shown(request.key);
     const value = shown(request.value);
@@ -27,9 +27,9 @@ function labelsOf({ request, outcome, attempts }: Errand): string[] {
     : [t('Reads {key}', { key })];
 }
 
-function barsOf(errand: Errand, now: Micros, isMarked: boolean): Bar[] {
-  const { op, client, request, from, to, stages } = errand;
-  const first = request.type === 'move' ? [t('Reads both keys'), t('Reads')] : labelsOf(errand);
+function barsOf(operation: MergeOp, now: Micros, isMarked: boolean): LaneBar[] {
+  const { op, client, request, from, to, stages } = operation;
+  const first = request.type === 'move' ? [t('Reads both keys'), t('Reads')] : labelsOf(operation);
   const parts = [
     { at: from, labels: first },
     ...stages.map(({ stage, at }) => ({
@@ -38,7 +38,7 @@ function barsOf(errand: Errand, now: Micros, isMarked: boolean): Bar[] {
     })),
   ];
   return parts
-    .map(({ at, labels }, i): Bar => ({
+    .map(({ at, labels }, i): LaneBar => ({
       key: `${op} ${i}`,
       from: at,
       to: parts[i + 1]?.at ?? to ?? now,
@@ -52,14 +52,14 @@ function barsOf(errand: Errand, now: Micros, isMarked: boolean): Bar[] {
 }
 
 export function clientLanes(
-  errands: readonly Errand[],
+  operations: readonly MergeOp[],
   now: Micros,
-  { height, gap }: Pick<Lane, 'height' | 'gap'>,
+  { height, gap }: Pick<FigureLane, 'height' | 'gap'>,
   isMarked: (ref: string) => boolean,
-): Lane[] {
-  return [...new Set(errands.map(({ client }) => client))].toSorted().map((client) => {
+): FigureLane[] {
+  return [...new Set(operations.map(({ client }) => client))].toSorted().map((client) => {
     const ref = `client:${client}`;
-    const own = errands.filter((errand) => errand.client === client);
+    const own = operations.filter((operation) => operation.client === client);
     return {
       key: client,
       named: { name: client, status: t('client'), look: 'follower', refs: [ref] },
@@ -68,7 +68,9 @@ export function clientLanes(
       gap,
       // The space below is for the attempts.
       sides: ['right', 'left'],
-      bars: own.flatMap((errand) => barsOf(errand, now, isMarked(ref) && errand === own.at(-1))),
+      bars: own.flatMap((operation) =>
+        barsOf(operation, now, isMarked(ref) && operation === own.at(-1)),
+      ),
     };
   });
 }

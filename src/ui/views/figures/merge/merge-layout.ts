@@ -7,7 +7,7 @@ import type {
 import type { MergeFacts } from '../../../../projections/pictures/figures/merge/merge-facts.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import type { Box, Segment } from '../../../drawing/geometry.ts';
-import { instantOf, type DrawingProps, type FigureHandle, type Held } from '../kit/drawing.ts';
+import { instantOf, type DrawingProps, type FigureHandle, type HandleRef } from '../kit/drawing.ts';
 import { handleSize } from '../../../drawing/handle.tsx';
 import { areaOf, layOutLanes, type LanesLayout } from '../kit/lanes-layout.ts';
 import { clientLanes } from './merge-lanes.ts';
@@ -58,7 +58,9 @@ function endOf({ facts, handles, narrow }: MergeProps): Micros {
   const isBusy = facts.isUnderWay || facts.errands.length > 0;
   const before = isBusy && !facts.show.includes('stores') ? 0.7 : 0.55;
   // A stage that has just begun has no width yet, so its label needs room after it.
-  const isOpen = facts.errands.some((errand) => errand.to === null && errand.stages.length > 0);
+  const isOpen = facts.errands.some(
+    (operation) => operation.to === null && operation.stages.length > 0,
+  );
   const share = isOpen ? 0.8 : narrow ? 0.95 : 0.97;
   return from + Math.max((last - from) / share, (newest - from) / before);
 }
@@ -80,7 +82,7 @@ function refsOf({ subject, show, boxes }: MergeFacts, box: RegionBox): string[] 
 }
 
 /** The row just below a split's handle. */
-const rowOf = ({ rows }: MergeFacts, { of }: Held): number =>
+const rowOf = ({ rows }: MergeFacts, { of }: HandleRef): number =>
   rows.findLastIndex(({ key }) => key !== null && key < (of ?? '')) + 1;
 
 /** The rows get a comfortable height first, and the text above them gets the rest. */
@@ -91,10 +93,13 @@ function layOutRows({ facts, handles }: MergeProps, room: Box, measures: typeof 
   const heads = hasHead.filter(Boolean).length;
   const count = facts.rows.length;
   const free = room.height - (count + heads) * pad;
-  const wanted = Math.max(ROW.least, Math.min(ROW.most, (free - heads * measures.head) / count));
-  const rest = Math.min(HEAD.most, (free - count * wanted) / heads);
-  const head = rest < HEAD.least || wanted < ROW.inside ? 0 : rest;
-  const height = Math.floor(head > 0 ? wanted : Math.max(ROW.least, free / count));
+  const idealHeight = Math.max(
+    ROW.least,
+    Math.min(ROW.most, (free - heads * measures.head) / count),
+  );
+  const rest = Math.min(HEAD.most, (free - count * idealHeight) / heads);
+  const head = rest < HEAD.least || idealHeight < ROW.inside ? 0 : rest;
+  const height = Math.floor(head > 0 ? idealHeight : Math.max(ROW.least, free / count));
   let bottom = room.y;
   const rows = facts.rows.map((row, i) => {
     const y = bottom + (hasHead[i] ? head + (i > 0 ? pad : 0) : 0);

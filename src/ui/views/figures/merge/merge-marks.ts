@@ -5,8 +5,8 @@ import { t } from '../../../../language/translate.ts';
 import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
 import type { KeyRow } from '../../../../projections/pictures/figures/merge/merge-boxes.ts';
 import type {
-  Attempt,
-  Errand,
+  RequestAttempt,
+  MergeOp,
 } from '../../../../projections/pictures/figures/merge/merge-clients.ts';
 import { showsLease } from '../../../../projections/pictures/figures/merge/merge-sentences.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
@@ -24,12 +24,12 @@ export interface Stroke extends Segment {
 }
 
 export interface AttemptStroke extends Stroke {
-  readonly attempt: Attempt;
+  readonly attempt: RequestAttempt;
   /** The space below the attempt's lane. */
   readonly gap: Box;
 }
 
-export interface Band {
+export interface MergeBand {
   readonly box: Box;
   readonly hue: Hue;
   readonly refs: readonly string[];
@@ -37,7 +37,7 @@ export interface Band {
   readonly labels: readonly string[];
 }
 
-export interface Ending extends Point {
+export interface OutcomeBadge extends Point {
   readonly icon: IconName;
   readonly hue: Hue;
   readonly radius: number;
@@ -45,13 +45,13 @@ export interface Ending extends Point {
 
 export interface MergeMarks {
   readonly attempts: readonly AttemptStroke[];
-  readonly endings: readonly Ending[];
+  readonly endings: readonly OutcomeBadge[];
   /** The arrow from the frozen source to the target that it finds has changed. */
   readonly doubt: (Stroke & { readonly found: PlacedBox }) | null;
   /** The arrow from the source to the target that it should merge into. */
   readonly join: Stroke | null;
-  readonly locks: readonly Band[];
-  readonly lease: Band | null;
+  readonly locks: readonly MergeBand[];
+  readonly lease: MergeBand | null;
   readonly keys: readonly (KeyRow & { readonly box: Box })[];
 }
 
@@ -84,10 +84,10 @@ function leaseBand({ facts, isSecret, isMarked }: MergeProps, layout: MergeLayou
       t('{store}’s lease on Region {source}', { store, source }),
       t('{store}’s lease', { store }),
     ],
-  } satisfies Band;
+  } satisfies MergeBand;
 }
 
-function lockBands({ facts, isMarked }: MergeProps, layout: MergeLayout): Band[] {
+function lockBands({ facts, isMarked }: MergeProps, layout: MergeLayout): MergeBand[] {
   const { x } = layout.clients;
   return facts.locks.map(({ key, from, to }) => {
     const row = bandIn(
@@ -106,7 +106,7 @@ const WIDEST_KEY = 200;
 function keyTiles(
   { narrow }: MergeProps,
   { rows, head, boxes, ground }: MergeLayout,
-  bands: readonly Band[],
+  bands: readonly MergeBand[],
 ) {
   if (head === 0)
     return rows.map((row) => ({ ...row, box: { ...row.box, x: 2, width: ground.x - 8 } }));
@@ -128,7 +128,7 @@ function keyTiles(
   );
 }
 
-function attemptStrokes(props: MergeProps, layout: MergeLayout, lease: Band | null) {
+function attemptStrokes(props: MergeProps, layout: MergeLayout, lease: MergeBand | null) {
   const { facts, narrow, isSecret, isMarked } = props;
   const { clients, ground } = layout;
   const radius = (narrow ? 8 : 11) + (isMarked('mark:rejection') ? (narrow ? 2 : 5) : 0);
@@ -153,7 +153,7 @@ function attemptStrokes(props: MergeProps, layout: MergeLayout, lease: Band | nu
   });
 }
 
-function endingOf({ outcome, attempts }: Errand, breach: Attempt | null): [IconName, Hue] {
+function endingOf({ outcome, attempts }: MergeOp, breach: RequestAttempt | null): [IconName, Hue] {
   if (outcome?.status === 'undetermined') return ['question', 'lock'];
   if (outcome?.status !== 'ok') return ['close', 'fault'];
   return attempts.some((attempt) => attempt === breach) ? ['alert', 'fault'] : ['check', 'commit'];
@@ -194,16 +194,16 @@ function joinOf({ narrow }: MergeProps, { boxes }: MergeLayout): Stroke | null {
   return { from, to: { x, y: border + reach }, hue: 'replication', refs: [] };
 }
 
-export function marksOf(props: MergeProps, layout: MergeLayout): MergeMarks {
+export function mergeMarksOf(props: MergeProps, layout: MergeLayout): MergeMarks {
   const { facts, narrow } = props;
   const lease = leaseBand(props, layout);
   const locks = lockBands(props, layout);
   const join = joinOf(props, layout);
-  const endings = facts.errands.flatMap((errand): Ending[] => {
-    const lane = layout.clients.lanes.find(({ key }) => key === errand.client);
-    if (errand.to === null || lane === undefined) return [];
-    const [icon, hue] = endingOf(errand, facts.breach);
-    return [{ x: layout.clients.x(errand.to), y: lane.y, icon, hue, radius: narrow ? 9 : 14 }];
+  const endings = facts.errands.flatMap((operation): OutcomeBadge[] => {
+    const lane = layout.clients.lanes.find(({ key }) => key === operation.client);
+    if (operation.to === null || lane === undefined) return [];
+    const [icon, hue] = endingOf(operation, facts.breach);
+    return [{ x: layout.clients.x(operation.to), y: lane.y, icon, hue, radius: narrow ? 9 : 14 }];
   });
   return {
     attempts: attemptStrokes(props, layout, lease),

@@ -2,7 +2,7 @@
 
 import { textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Attempt } from '../../../../projections/pictures/figures/merge/merge-clients.ts';
+import type { RequestAttempt } from '../../../../projections/pictures/figures/merge/merge-clients.ts';
 import {
   isSplitAfter,
   type MergeFacts,
@@ -12,10 +12,10 @@ import { duration } from '../../../../projections/state/format.ts';
 import type { Micros, RegionId } from '../../../../tikv/ids.ts';
 import { around, centreOf, grown, type Box, type Segment } from '../../../drawing/geometry.ts';
 import { inside, Placer } from '../../../drawing/placer.ts';
-import { leastType } from '../kit/drawing.ts';
+import { minFontSize } from '../kit/drawing.ts';
 import { handleBox } from '../../../drawing/handle.tsx';
 import { labelLanes } from '../kit/lanes-layout.ts';
-import { placeNotes, sizesOf, type Note, type Wish } from '../kit/notes.tsx';
+import { placeNotes, sizesOf, type Note, type NoteRequest } from '../kit/notes.tsx';
 import { epochWords, frozenWords, remarksOf, tallyOf, type Tally } from './merge-box-words.ts';
 import type { MergeLayout, MergeProps, PlacedBox } from './merge-layout.ts';
 import { boxAt, type MergeMarks } from './merge-marks.ts';
@@ -80,7 +80,7 @@ const CARDS = [
 ] as const;
 
 function placeTally(placer: Placer, tally: Tally, area: Box, narrow: boolean) {
-  const size = leastType(narrow);
+  const size = minFontSize(narrow);
   const gap = narrow ? 4 : 12;
   const line = 1.25 * size + (narrow ? 4 : 8);
   const choices = CARDS.flatMap(([wide, high]) =>
@@ -125,13 +125,14 @@ function placeBox(props: MergeProps, each: PlacedBox, placer: Placer, words: Mer
     width: box.width - 2 * side,
     height: box.height - 2 * top,
   };
-  const say = (wish: Wish): void => void words.notes.push(...placeNotes(placer, [wish], narrow));
+  const addNote = (request: NoteRequest): void =>
+    void words.notes.push(...placeNotes(placer, [request], narrow));
   const isFrozen = each.origin === 'frozen';
   const name = isFrozen ? null : placer.place(namesOf(each, narrow), inside(area, area, 0));
   if (name !== null) words.names.push(name);
   else if (!isFrozen) {
     const texts = [t('Region {region}', { region }), t('R{region}', { region })];
-    say({ texts, hue: 'ink', spots: inside(area, area) });
+    addNote({ texts, hue: 'ink', spots: inside(area, area) });
   }
   const tally = tallyOf(props, each);
   const counted = tally && placeTally(placer, tally, area, narrow);
@@ -140,7 +141,7 @@ function placeBox(props: MergeProps, each: PlacedBox, placer: Placer, words: Mer
     words.notes.push(counted.caption);
   }
   if (isFrozen)
-    return say({
+    return addNote({
       texts: frozenWords(props, each),
       hue: 'lock',
       isMarked,
@@ -150,17 +151,20 @@ function placeBox(props: MergeProps, each: PlacedBox, placer: Placer, words: Mer
     });
   // The epochs before and after a change are drawn on either side of it.
   const edge = { x: each.to === null ? area.x : area.x + area.width, y: area.y + area.height };
-  say({ ...epochWords(props, each), spots: inside(area, edge) });
-  say({
+  addNote({ ...epochWords(props, each), spots: inside(area, edge) });
+  addNote({
     texts: remarksOf(facts, each),
-    sizes: [leastType(narrow) + (box.width < 300 ? 1 : 4), leastType(narrow)],
+    sizes: [minFontSize(narrow) + (box.width < 300 ? 1 : 4), minFontSize(narrow)],
     spots: inside(area, { x: area.x, y: area.y + (name?.height ?? 0) }, 36),
   });
 }
 
-function doubtWishes({ facts: { subject }, narrow }: MergeProps, { doubt }: MergeMarks): Wish[] {
+function doubtNotes(
+  { facts: { subject }, narrow }: MergeProps,
+  { doubt }: MergeMarks,
+): NoteRequest[] {
   if (subject?.kind !== 'merge' || doubt === null || doubt.found.epoch === subject.epoch) return [];
-  const sizes = [leastType(narrow)];
+  const sizes = [minFontSize(narrow)];
   const { epoch } = subject;
   const finds = t('The source finds epoch {found}, not {epoch}.', {
     found: doubt.found.epoch,
@@ -174,14 +178,14 @@ function doubtWishes({ facts: { subject }, narrow }: MergeProps, { doubt }: Merg
   return [{ texts, sizes, hue: 'fault', spots: inside(grown(doubt.found.box, -2), doubt.to, 40) }];
 }
 
-function joinWishes({ narrow }: MergeProps, { join }: MergeMarks): Wish[] {
+function joinNotes({ narrow }: MergeProps, { join }: MergeMarks): NoteRequest[] {
   if (join === null || narrow) return [];
   const beside = { ...join.from, x: join.from.x - 8 };
   const spots = inside({ x: beside.x - 200, y: beside.y - 16, width: 200, height: 40 }, beside, 12);
   return [{ texts: [t('should merge into'), t('to join')], sizes: [20, 16], hue: join.hue, spots }];
 }
 
-function answerWords(layout: MergeLayout, { answer, region, at }: Attempt): string {
+function answerWords(layout: MergeLayout, { answer, region, at }: RequestAttempt): string {
   if (answer === 'accepted') return t('accepted');
   if (boxAt(layout, region, at)?.origin === 'frozen') return t('frozen');
   if (answer === 'EpochNotMatch') return t('old epoch');
@@ -190,11 +194,11 @@ function answerWords(layout: MergeLayout, { answer, region, at }: Attempt): stri
 }
 
 /** A run of identical responses is labeled only once. */
-function answerWishes(
+function answerNotes(
   { narrow, isMarked }: MergeProps,
   layout: MergeLayout,
   marks: MergeMarks,
-): Wish[] {
+): NoteRequest[] {
   let before = '';
   return marks.attempts.flatMap(({ attempt, gap, hue, refs, to }) => {
     const answer = answerWords(layout, attempt);
@@ -213,8 +217,8 @@ export function milestonesOf(facts: MergeFacts): { at: Micros; text: string }[] 
   const { subject, boxes, errands, from, to, isUnderWay, splitAskedAt } = facts;
   if (subject === null) return [];
   const merge = subject.kind === 'merge' ? subject : null;
-  const errand = errands.at(-1);
-  const isOk = errand?.outcome?.status === 'ok';
+  const operation = errands.at(-1);
+  const isOk = operation?.outcome?.status === 'ok';
   const instants: [Micros | null | undefined, string][] = [
     [merge?.frozenAt, t('Freeze')],
     [merge?.state === 'merged' ? merge.endedAt : null, t('Merge')],
@@ -222,7 +226,7 @@ export function milestonesOf(facts: MergeFacts): { at: Micros; text: string }[] 
     [boxes.find(isSplitAfter(from))?.from, t('Split')],
     [merge?.doubts[0]?.at, t('Check')],
     [splitAskedAt, t('Split asked')],
-    [isOk ? errand.to : null, errand?.isRead === true ? t('Answered') : t('Saved')],
+    [isOk ? operation.to : null, operation?.isRead === true ? t('Answered') : t('Saved')],
     [isUnderWay ? to : null, t('Now')],
     [merge === null ? null : from, t('Order')],
   ];
@@ -232,29 +236,33 @@ export function milestonesOf(facts: MergeFacts): { at: Micros; text: string }[] 
   });
 }
 
-export function wordsOf(props: MergeProps, layout: MergeLayout, marks: MergeMarks): MergeWords {
+export function placeMergeWords(
+  props: MergeProps,
+  layout: MergeLayout,
+  marks: MergeMarks,
+): MergeWords {
   const { narrow } = props;
   const { lease, endings } = marks;
   const taken = takenBy(props, layout, marks);
   const notes = labelLanes(layout.clients, {
     boxes: [...taken, ...endings.map((ending) => around(ending, ending.radius))],
-    wishes: answerWishes(props, layout, marks),
+    notes: answerNotes(props, layout, marks),
   });
   const words: MergeWords = { names: [], tallies: [], notes };
   const placer = new Placer(layout.ground, taken);
   if (lease !== null) {
-    const wish = {
+    const request = {
       ...lease,
       texts: lease.labels,
       isCentered: true,
       spots: inside(grown(lease.box, -2)),
     };
-    notes.push(...placeNotes(placer, [wish], narrow));
+    notes.push(...placeNotes(placer, [request], narrow));
     placer.avoid(lease.box);
   }
   for (const box of layout.boxes) placeBox(props, box, placer, words);
   notes.push(
-    ...placeNotes(placer, [...doubtWishes(props, marks), ...joinWishes(props, marks)], narrow),
+    ...placeNotes(placer, [...doubtNotes(props, marks), ...joinNotes(props, marks)], narrow),
   );
   return words;
 }

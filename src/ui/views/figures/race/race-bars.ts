@@ -4,9 +4,9 @@
 import { textOf } from '../../../../base/bytes.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
-import type { Stage } from '../../../../projections/topics/attempts/attempt.ts';
+import type { AttemptStage } from '../../../../projections/topics/attempts/attempt.ts';
 import {
-  lengthOf,
+  durationIn,
   type RaceRound,
 } from '../../../../projections/pictures/figures/race/race-facts.ts';
 import type {
@@ -18,11 +18,11 @@ import {
   bufferWords,
   stageWords,
   stampWords,
-  valueWords,
+  raceValueWords,
 } from '../../../../projections/pictures/figures/race/stage-words.ts';
 import { HUNDREDTH, seconds } from '../../../../projections/state/format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
-import { uncovered, type Bar, type Stretch } from '../kit/lanes-layout.ts';
+import { uncovered, type LaneBar, type LaneInterval } from '../kit/lanes-layout.ts';
 
 type IsMarked = (ref: string) => boolean;
 
@@ -41,22 +41,25 @@ export interface Caption {
 /** An unfinished stage is drawn at least `least` long, so that it has room for its label. */
 export type DrawnRound = RaceRound & { readonly least: Micros };
 
-const spanOf = ({ from, to }: Pick<Stage, 'from' | 'to'>, round: DrawnRound): Stretch => ({
+const spanOf = (
+  { from, to }: Pick<AttemptStage, 'from' | 'to'>,
+  round: DrawnRound,
+): LaneInterval => ({
   from,
   to: to ?? Math.max(round.to + round.least / 4, from + round.least),
 });
 
 /** An arrow from this interval of a client's lane to the lock that it concerns. */
-export interface Aim extends Stretch {
+export interface LockArrow extends LaneInterval {
   readonly lane: KeyLane;
   readonly hue: Hue;
 }
 
-export function aimsOf(ref: string, round: DrawnRound, isMarked: IsMarked): Aim[] {
+export function lockArrowsOf(ref: string, round: DrawnRound, isMarked: IsMarked): LockArrow[] {
   const stages = round.attempts.flatMap((each) =>
     `client:${each.client}` === ref ? each.stages : [],
   );
-  return stages.flatMap((stage): Aim[] => {
+  return stages.flatMap((stage): LockArrow[] => {
     const { does, trouble, keys } = stage;
     const isSent = does === 'commit' && stage.to === null && trouble === null;
     const isAsking = does === 'ask' && (stage.to === null || isMarked('mark:ask'));
@@ -76,11 +79,11 @@ export function aimsOf(ref: string, round: DrawnRound, isMarked: IsMarked): Aim[
   });
 }
 
-const isRead = ({ does, values }: Stage): boolean =>
+const isRead = ({ does, values }: AttemptStage): boolean =>
   (does === 'read' || does === 'lock') && values.length > 0;
 
-function refsOf(stage: Stage, { writes }: RaceAttempt, { attempts }: RaceRound): string[] {
-  const isNewest = (test: (each: Stage) => boolean): boolean =>
+function refsOf(stage: AttemptStage, { writes }: RaceAttempt, { attempts }: RaceRound): string[] {
+  const isNewest = (test: (each: AttemptStage) => boolean): boolean =>
     attempts
       .flatMap(({ stages }) => stages.filter(test))
       .toSorted((a, b) => a.from - b.from)
@@ -96,7 +99,11 @@ function refsOf(stage: Stage, { writes }: RaceAttempt, { attempts }: RaceRound):
   return Object.entries(marks).flatMap(([ref, applies]) => (applies ? [ref] : []));
 }
 
-function lookOf(stage: Stage, attempt: RaceAttempt, isMarked: boolean): Pick<Bar, 'hue' | 'look'> {
+function lookOf(
+  stage: AttemptStage,
+  attempt: RaceAttempt,
+  isMarked: boolean,
+): Pick<LaneBar, 'hue' | 'look'> {
   const { does, trouble } = stage;
   if (trouble === 'silence' || attempt.isWasted)
     return { hue: attempt.end === 'failed' || attempt.isWasted ? 'fault' : 'lock', look: 'dashed' };
@@ -110,10 +117,10 @@ function lookOf(stage: Stage, attempt: RaceAttempt, isMarked: boolean): Pick<Bar
     : { hue: 'cloth', look: 'solid' };
 }
 
-export function clientBars(lane: ClientLane, round: DrawnRound, isMarked: IsMarked): Bar[] {
+export function clientBars(lane: ClientLane, round: DrawnRound, isMarked: IsMarked): LaneBar[] {
   const attempts = round.attempts.filter(({ client }) => client === lane.client);
   const bars = attempts.flatMap((attempt, i) =>
-    attempt.stages.map((stage, k): Bar => {
+    attempt.stages.map((stage, k): LaneBar => {
       const refs = refsOf(stage, attempt, round);
       return {
         key: `${i}-${k}`,
@@ -134,7 +141,7 @@ export function clientBars(lane: ClientLane, round: DrawnRound, isMarked: IsMark
     if (next > from) bars.push({ ...span, key: `${from}`, hue: 'fault', look, labels });
   }
   if (lane.diedAt === null) return bars;
-  const dead: Bar = {
+  const dead: LaneBar = {
     key: 'dead',
     from: lane.diedAt,
     to: Infinity,
@@ -152,31 +159,33 @@ export function keyBars(
   { key, locks, values }: KeyLane,
   round: RaceRound,
   isMarked: IsMarked,
-): Bar[] {
+): LaneBar[] {
   // The primary matters only once a commit is sent to it.
   const namesPrimary =
     round.keys.length > 1 && round.attempts.some(({ stages }) => stages.at(-1)?.does === 'commit');
   const lockRef = `lock:${textOf(key)}`;
   const locked = locks.map(({ from, to }) => ({ from, to: to ?? Infinity }));
   const valueBars = values.flatMap(({ at, value, isKept }, i) => {
-    const plain = valueWords(value);
-    return uncovered({ from: at, to: values[i + 1]?.at ?? Infinity }, locked).map((part): Bar => ({
-      ...part,
-      key: `${i} ${part.from}`,
-      hue: 'cloth',
-      look: 'key',
-      labels: isKept
-        ? [
-            t('rolled back to {value}', { value: plain }),
-            t('still {value}', { value: plain }),
-            plain,
-          ]
-        : [plain],
-      refs: [`key:${textOf(key)}`],
-      isMarked: part.to === Infinity && isMarked(`key:${textOf(key)}`),
-    }));
+    const plain = raceValueWords(value);
+    return uncovered({ from: at, to: values[i + 1]?.at ?? Infinity }, locked).map(
+      (part): LaneBar => ({
+        ...part,
+        key: `${i} ${part.from}`,
+        hue: 'cloth',
+        look: 'key',
+        labels: isKept
+          ? [
+              t('rolled back to {value}', { value: plain }),
+              t('still {value}', { value: plain }),
+              plain,
+            ]
+          : [plain],
+        refs: [`key:${textOf(key)}`],
+        isMarked: part.to === Infinity && isMarked(`key:${textOf(key)}`),
+      }),
+    );
   });
-  const lockBars = locks.map(({ holder, startTs, from, to, isPrimary, isExpired }, i): Bar => ({
+  const lockBars = locks.map(({ holder, startTs, from, to, isPrimary, isExpired }, i): LaneBar => ({
     key: `${startTs}/${from}`,
     from,
     to: to ?? Infinity,
@@ -199,8 +208,8 @@ export function keyBars(
 }
 
 /** A wait that has just begun has no duration to show yet. */
-function waitLabels(stage: Stage, round: RaceRound): string[] {
-  const length = lengthOf(stage, round);
+function waitLabels(stage: AttemptStage, round: RaceRound): string[] {
+  const length = durationIn(stage, round);
   if (length >= HUNDREDTH) return [t('Waits {time}', { time: seconds(length) }), seconds(length)];
   const holder = round.attempts.find(({ startTs }) => startTs === stage.lockTs)?.name;
   return holder === undefined ? [t('Waits')] : [t('Waits for {holder}', { holder }), t('Waits')];
@@ -208,7 +217,7 @@ function waitLabels(stage: Stage, round: RaceRound): string[] {
 
 function framesOf(attempt: RaceAttempt, round: DrawnRound): Caption[] {
   const span = { from: attempt.from, to: attempt.to ?? round.to };
-  const time = seconds(lengthOf(attempt, round));
+  const time = seconds(durationIn(attempt, round));
   if (attempt.isWasted) {
     const labels = [
       t('Throws away {time} of work', { time }),

@@ -3,14 +3,14 @@
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
 import type { RaceFacts } from '../../../../projections/pictures/figures/race/race-facts.ts';
-import { wayWords } from '../../../../projections/pictures/figures/race/stage-words.ts';
+import { modeHeading } from '../../../../projections/pictures/figures/race/stage-words.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Point } from '../../../drawing/geometry.ts';
-import type { DrawingProps, Held } from '../kit/drawing.ts';
+import type { DrawingProps, HandleRef } from '../kit/drawing.ts';
 import { handleBox } from '../../../drawing/handle.tsx';
-import { Lanes, TimeAxis } from '../kit/lanes.tsx';
+import { Lanes, TimeAxis } from '../kit/lanes-view.tsx';
 import { Notes } from '../kit/notes.tsx';
-import { Arrow, Badge, Line, Sheet, Thing, Tile, Title } from '../kit/sheet.tsx';
+import { Arrow, Badge, Line, FigureSvg, Markable, Tile, Title } from '../kit/primitives.tsx';
 import { layOutRace, type RoundLayout } from './race-layout.ts';
 import { RACE } from '../../../../projections/pictures/figures/race/race-figure.ts';
 import { figureView } from '../figure-view.tsx';
@@ -30,20 +30,22 @@ function RaceDrawing(props: Props): ReactNode {
   const handles =
     first && held ? [{ held, spot: (value: HandleValue) => startOf(first, value) }] : [];
   return (
-    <Sheet width={room.width} height={height} narrow={narrow} handles={handles}>
+    <FigureSvg width={room.width} height={height} narrow={narrow} handles={handles}>
       {rounds.map((layout, i) => (
         <Round key={i} {...props} layout={layout} held={held} hasPill={i === 0} />
       ))}
-    </Sheet>
+    </FigureSvg>
   );
 }
 
-function Round(props: Props & { layout: RoundLayout; held: Held | undefined; hasPill: boolean }) {
+function Round(
+  props: Props & { layout: RoundLayout; held: HandleRef | undefined; hasPill: boolean },
+) {
   const { facts, room, narrow, isSecret, isMarked, layout, held, hasPill } = props;
   const { round, titleY, lanes, frames, arrows, notes, losses, axisY } = layout;
   const [title, about] =
     facts.isTimed && !isSecret && round.way !== null
-      ? wayWords(round.way)
+      ? modeHeading(round.way)
       : [t('Clients and keys'), t('time runs to the right')];
   const start = startOf(layout, held?.value ?? 0);
   const started = lanes.lanes.find(({ key }) => key === `client:${held?.of}`);
@@ -61,9 +63,9 @@ function Round(props: Props & { layout: RoundLayout; held: Held | undefined; has
       {now && <Line from={{ x, y: lanes.top }} to={{ x, y: axisY }} kind="thin" />}
       {started && <Line from={start} to={{ x: start.x, y: started.y }} kind="strong" />}
       {frames.map(({ box, hue, ref }, i) => (
-        <Thing key={i} refs={[ref]}>
+        <Markable key={i} refs={[ref]}>
           <Tile {...box} hue={isMarked(ref) ? hue : 'cloth'} look="wash" radius={8} />
-        </Thing>
+        </Markable>
       ))}
       {lanes.lanes
         .filter(({ named, bars }) => bars.length === 0 || named.look === 'key')
@@ -83,11 +85,11 @@ function Round(props: Props & { layout: RoundLayout; held: Held | undefined; has
         <Arrow key={i} {...arrow} weight={narrow ? 2 : 3} />
       ))}
       <Notes notes={notes} />
-      <Thing refs={['mark:lost']}>
+      <Markable refs={['mark:lost']}>
         {losses.map((point, i) => (
           <Badge key={i} {...point} icon="close" hue="fault" radius={radius} />
         ))}
-      </Thing>
+      </Markable>
     </g>
   );
 }

@@ -14,30 +14,30 @@ import type { Micros } from '../../../../tikv/ids.ts';
 import {
   centreOf,
   sidesOf,
-  within,
+  isWithin,
   type Box,
   type Point,
   type Segment,
 } from '../../../drawing/geometry.ts';
 import { beside, either, inside } from '../../../drawing/placer.ts';
-import { leastType, type DrawingProps } from '../kit/drawing.ts';
+import { minFontSize, type DrawingProps } from '../kit/drawing.ts';
 import {
   axisEnd,
   cutBefore,
   labelLanes,
   layOutLanes,
-  type Lane,
+  type FigureLane,
   type LanesLayout,
   type PlacedLane,
-  type Stretch,
+  type LaneInterval,
 } from '../kit/lanes-layout.ts';
-import { sizesOf, type Note, type Wish } from '../kit/notes.tsx';
+import { sizesOf, type Note, type NoteRequest } from '../kit/notes.tsx';
 import {
-  aimsOf,
+  lockArrowsOf,
   captionsOf,
   clientBars,
   keyBars,
-  type Aim,
+  type LockArrow,
   type Caption,
   type DrawnRound,
 } from './race-bars.ts';
@@ -47,7 +47,7 @@ export interface RoundLayout {
   readonly titleY: number;
   readonly lanes: LanesLayout;
   readonly frames: readonly (Caption & { readonly box: Box })[];
-  readonly arrows: readonly (Segment & Pick<Aim, 'hue'>)[];
+  readonly arrows: readonly (Segment & Pick<LockArrow, 'hue'>)[];
   readonly notes: readonly Note[];
   /** The positions of lost messages. Overlapping ones are drawn once. */
   readonly losses: readonly Point[];
@@ -134,7 +134,7 @@ const LONGEST: Micros = 1_000_000;
 /** While a round is in progress, this fraction of the axis lies after the present. */
 const PRESENT = 0.22;
 
-function cutsOf({ from, to, attempts, keys }: RaceRound): Stretch[] {
+function cutsOf({ from, to, attempts, keys }: RaceRound): LaneInterval[] {
   const spans = [
     ...attempts.flatMap(({ stages }) => stages),
     ...keys.flatMap(({ locks }) => locks),
@@ -156,14 +156,18 @@ function spanOf({ facts, handles, narrow }: Props): Micros {
   return Math.max(axisEnd(0, Math.max(SHORTEST_AXIS, end, ...latest)), tail);
 }
 
-interface Placing {
+interface RoundOptions {
   readonly props: Props;
   readonly heights: Heights;
   readonly top: number;
   readonly span: Micros;
 }
 
-function laneOf(row: Row, round: DrawnRound, { props, heights }: Placing): Omit<Lane, 'gap'> {
+function laneOf(
+  row: Row,
+  round: DrawnRound,
+  { props, heights }: RoundOptions,
+): Omit<FigureLane, 'gap'> {
   const { isMarked } = props;
   if ('key' in row) {
     const ref = `key:${textOf(row.key.key)}`;
@@ -210,7 +214,7 @@ function placeCaption(
   const bars = { x: x(from), y: lane.card.y - FRAME, width, height: lane.height + FRAME };
   const height = Math.min(lane.gap - FRAME, isMarked ? 44 : 32);
   const row = { x: bars.x + FRAME, y: bars.y + bars.height, width: width - 2 * FRAME, height };
-  const isHeld = isFramed && textWidth(labels.at(-1) ?? '', leastType(narrow), true) <= row.width;
+  const isHeld = isFramed && textWidth(labels.at(-1) ?? '', minFontSize(narrow), true) <= row.width;
   const box = { ...bars, height: bars.height + (isHeld ? height : isFramed ? FRAME : 0) };
   const spots = isHeld
     ? inside(row)
@@ -220,34 +224,51 @@ function placeCaption(
       );
   // The largest font would leave room only for the shortest wording.
   const sizes = sizesOf(narrow, isMarked).filter((size) => size <= 22);
-  const wish: Wish = { texts: labels, sizes, hue, refs: [ref], isMarked, isCentered: true, spots };
-  return { ...caption, box, wish };
+  const request: NoteRequest = {
+    texts: labels,
+    sizes,
+    hue,
+    refs: [ref],
+    isMarked,
+    isCentered: true,
+    spots,
+  };
+  return { ...caption, box, request };
 }
 
 /** An arrow starts at the edge of its bar or frame, and avoids the labels of the lanes that it crosses. */
-function placeArrow(aim: Aim, lane: PlacedLane, { x, lanes }: LanesLayout, frames: readonly Box[]) {
-  const target = lanes.find(({ key }) => key === `key:${textOf(aim.lane.key)}`) ?? lane;
+function placeArrow(
+  arrow: LockArrow,
+  lane: PlacedLane,
+  { x, lanes }: LanesLayout,
+  frames: readonly Box[],
+) {
+  const target = lanes.find(({ key }) => key === `key:${textOf(arrow.lane.key)}`) ?? lane;
   const crossed = lanes.filter(({ y }) => (y - lane.y) * (y - target.y) < 0);
   const words = crossed.flatMap(({ bars }) => bars.map(({ box }) => centreOf(box).x));
-  const spots = [0.5, 0.85, 0.15].map((part) => x(aim.from + (aim.to - aim.from) * part));
+  const spots = [0.5, 0.85, 0.15].map((part) => x(arrow.from + (arrow.to - arrow.from) * part));
   const at =
     greatest(spots, (spot) => Math.min(120, ...words.map((each) => Math.abs(each - spot)))) ?? 0;
   const edge = ({ y, bars, card }: PlacedLane, isBottom: boolean): Point => {
     const dot = { x: at, y, width: 0, height: 0 };
     const box =
-      [...frames, ...bars.map((bar) => bar.box)].find((each) => within(dot, each)) ?? card;
+      [...frames, ...bars.map((bar) => bar.box)].find((each) => isWithin(dot, each)) ?? card;
     return { x: at, y: box.y + (isBottom ? box.height : 0) };
   };
-  return { from: edge(lane, lane.y < target.y), to: edge(target, lane.y > target.y), hue: aim.hue };
+  return {
+    from: edge(lane, lane.y < target.y),
+    to: edge(target, lane.y > target.y),
+    hue: arrow.hue,
+  };
 }
 
 const LOSSES_APART = 22;
 
 function layOutRound(
   { round, rows }: { round: DrawnRound; rows: readonly Row[] },
-  placing: Placing,
+  options: RoundOptions,
 ): RoundLayout {
-  const { props, heights, top, span } = placing;
+  const { props, heights, top, span } = options;
   const { narrow, room, isMarked } = props;
   const cuts = cutsOf(round);
   const lanes = layOutLanes({
@@ -259,7 +280,7 @@ function layOutRound(
     to: round.from + span + cutBefore(cuts, round.to),
     cuts,
     nameWidth: narrow ? 48 : 92,
-    lanes: rows.map((row) => ({ ...laneOf(row, round, placing), gap: heights[gapOf(row, rows)] })),
+    lanes: rows.map((row) => ({ ...laneOf(row, round, options), gap: heights[gapOf(row, rows)] })),
   });
   const losses: Point[] = [];
   const captions = lanes.lanes.flatMap((lane, i) => {
@@ -273,7 +294,7 @@ function layOutRound(
   const frames = captions.filter(({ isFramed }) => isFramed);
   const boxes = frames.map(({ box }) => box);
   const arrows = lanes.lanes.flatMap((lane) =>
-    aimsOf(lane.key, round, isMarked).map((aim) => placeArrow(aim, lane, lanes, boxes)),
+    lockArrowsOf(lane.key, round, isMarked).map((arrow) => placeArrow(arrow, lane, lanes, boxes)),
   );
   // Only the part of a frame below the bars gets in the way of labels.
   const sides = boxes.flatMap((box) =>
@@ -281,7 +302,7 @@ function layOutRound(
   );
   const notes = labelLanes(lanes, {
     lines: [...sides, ...arrows],
-    wishes: captions.map(({ wish }) => wish),
+    notes: captions.map(({ request }) => request),
   });
   const titleY = top + (heights.title - 6) / 2;
   return { round, titleY, lanes, frames, arrows, notes, losses, axisY: lanes.bottom + AXIS_LEAD };

@@ -3,7 +3,7 @@
 
 import { pairs, scaleLinear, type ScaleLinear } from 'd3';
 import type {
-  Bound,
+  SavedBound,
   Oracle,
   Stamp,
   Takeover,
@@ -11,27 +11,27 @@ import type {
 import type { TimestampsFacts } from '../../../../projections/pictures/figures/timestamps/timestamps-facts.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Box, Point, Segment } from '../../../drawing/geometry.ts';
-import type { DrawingProps, Held } from '../kit/drawing.ts';
+import type { DrawingProps, HandleRef } from '../kit/drawing.ts';
 import { handleBox, handleSize } from '../../../drawing/handle.tsx';
 
 type Scale = ScaleLinear<number, number>;
 
-export interface ChartAsk extends DrawingProps<TimestampsFacts> {
+export interface StampChartProps extends DrawingProps<TimestampsFacts> {
   readonly oracle: Oracle;
   readonly x: Scale;
   readonly top: number;
   readonly bottom: number;
-  readonly held: Held | undefined;
+  readonly held: HandleRef | undefined;
 }
 
-export interface Dot extends Point {
+export interface StampDot extends Point {
   readonly stamp: Stamp;
   readonly radius: number;
   readonly hue: 'ink' | 'commit' | 'fault';
   readonly refs: readonly string[];
 }
 
-export interface Start {
+export interface TakeoverMarks {
   readonly takeover: Takeover;
   /** The new leader's clock, up to the end of the axis. */
   readonly clock: Segment;
@@ -43,18 +43,18 @@ export interface Start {
   readonly room: Box;
 }
 
-export interface Chart {
+export interface StampChart {
   readonly plot: Box;
   /** The round numbers on the value axis. */
   readonly ticks: readonly { readonly ms: number; readonly y: number }[];
-  readonly dots: readonly Dot[];
+  readonly dots: readonly StampDot[];
   /** The line that joins the dots in order, unless the staircase of bounds is shown. */
   readonly order: readonly Point[];
   /** The corners of the staircase of bounds. */
   readonly stairs: readonly Point[];
   /** The relevant bound: the one that a new leader found, or else the newest. */
-  readonly level: (Segment & { readonly bound: Bound }) | null;
-  readonly start: Start | null;
+  readonly level: (Segment & { readonly bound: SavedBound }) | null;
+  readonly start: TakeoverMarks | null;
   /** The arrow from the level of the highest timestamp down to one that went backward. */
   readonly fall: (Segment & { readonly ledge: Segment }) | null;
   readonly pill: { readonly box: Box; readonly spot: (value: HandleValue) => Point } | null;
@@ -66,7 +66,7 @@ const HEADROOM = 34;
 const GRIP_MS = 600;
 
 function scaleOf(
-  { facts, oracle, top, bottom, narrow }: ChartAsk,
+  { facts, oracle, top, bottom, narrow }: StampChartProps,
   bounds: readonly number[],
 ): Scale {
   const clock = facts.showsClock && oracle.takeover !== null ? [oracle.takeover.clockMs] : [];
@@ -79,8 +79,8 @@ function scaleOf(
   return scaleLinear([low, high], [bottom, top + (narrow ? 22 : HEADROOM)]);
 }
 
-function dotsOf(ask: ChartAsk, y: Scale, level: Chart['level']): Dot[] {
-  const { oracle, x, narrow, isMarked } = ask;
+function dotsOf(props: StampChartProps, y: Scale, level: StampChart['level']): StampDot[] {
+  const { oracle, x, narrow, isMarked } = props;
   return oracle.stamps.map((stamp, i) => {
     const isNewest = i === oracle.stamps.length - 1;
     const refs = isNewest ? ['mark:newest'] : stamp === oracle.earlier ? ['mark:earlier'] : [];
@@ -93,7 +93,7 @@ function dotsOf(ask: ChartAsk, y: Scale, level: Chart['level']): Dot[] {
   });
 }
 
-function startOf({ facts, oracle, x, top }: ChartAsk, y: Scale): Start | null {
+function startOf({ facts, oracle, x, top }: StampChartProps, y: Scale): TakeoverMarks | null {
   const { takeover, aheadMs } = oracle;
   if (!facts.showsClock || takeover === null) return null;
   const { at, clockMs, clockFrom, startMs } = takeover;
@@ -115,24 +115,24 @@ function startOf({ facts, oracle, x, top }: ChartAsk, y: Scale): Start | null {
 }
 
 /** Each position uses the scale that the chart would have with that clock value, so the handle stays under the pointer. */
-function pillOf(ask: ChartAsk, start: Start | null): Chart['pill'] {
-  const { held, oracle, narrow, bottom } = ask;
+function pillOf(props: StampChartProps, start: TakeoverMarks | null): StampChart['pill'] {
+  const { held, oracle, narrow, bottom } = props;
   if (held === undefined || start === null) return null;
   const { at, found } = start.takeover;
   const spot = (value: HandleValue): Point => {
     const { width, height } = handleSize(held.label(value), narrow);
     const clockMs = at / 1000 + Number(value);
-    const y = scaleOf(ask, [Math.max(clockMs, found.ms) + oracle.aheadMs]);
+    const y = scaleOf(props, [Math.max(clockMs, found.ms) + oracle.aheadMs]);
     const widest = Math.max(
       ...held.values.map((each) => handleSize(held.label(each), narrow).width),
     );
     const middle = Math.min(y(clockMs - GRIP_MS), bottom - height / 2 + 2);
     return { x: start.ring.x - 12 - Math.max(width, widest) / 2, y: middle };
   };
-  return { spot, box: handleBox({ held, spot }, narrow, ask.room.width) };
+  return { spot, box: handleBox({ held, spot }, narrow, props.room.width) };
 }
 
-function fallOf(dots: readonly Dot[]): Chart['fall'] {
+function fallOf(dots: readonly StampDot[]): StampChart['fall'] {
   const newest = dots.at(-1);
   const earlier = dots.find(({ refs }) => refs.includes('mark:earlier'));
   if (newest?.stamp.isBack !== true || earlier === undefined) return null;
@@ -141,15 +141,15 @@ function fallOf(dots: readonly Dot[]): Chart['fall'] {
   return { from, to, ledge: { from: earlier, to: from } };
 }
 
-export function layOutChart(ask: ChartAsk): Chart {
-  const { facts, oracle, x, top, bottom } = ask;
+export function layOutChart(props: StampChartProps): StampChart {
+  const { facts, oracle, x, top, bottom } = props;
   const bounds = facts.showsBound ? oracle.bounds : [];
   const y = scaleOf(
-    ask,
+    props,
     bounds.map(({ ms }) => ms),
   );
   const [left = 0, right = 0] = x.range();
-  const start = startOf(ask, y);
+  const start = startOf(props, y);
   const bound = start?.takeover.found ?? bounds.at(-1);
   const level = bound && {
     bound,
@@ -160,7 +160,7 @@ export function layOutChart(ask: ChartAsk): Chart {
     const next = bounds[i + 1];
     return [x(at), next === undefined ? right : x(next.at)].map((each) => ({ x: each, y: y(ms) }));
   });
-  const dots = dotsOf(ask, y, level ?? null);
+  const dots = dotsOf(props, y, level ?? null);
   const fall = fallOf(dots);
   const plot = { x: left, y: top, width: right - left, height: bottom - top };
   const ticks = y.ticks(Math.min(5, plot.height / 60)).map((ms) => ({ ms, y: y(ms) }));
@@ -174,12 +174,12 @@ export function layOutChart(ask: ChartAsk): Chart {
     level: level ?? null,
     start,
     fall,
-    pill: pillOf(ask, start),
+    pill: pillOf(props, start),
   };
 }
 
 /** The lines that no label may cross. */
-export const linesOf = ({ order, stairs, level, start, fall }: Chart): Segment[] =>
+export const chartLinesOf = ({ order, stairs, level, start, fall }: StampChart): Segment[] =>
   [
     ...pairs(order, (from, to) => ({ from, to })),
     ...pairs(stairs, (from, to) => ({ from, to })),

@@ -6,27 +6,33 @@ import { hasJumped } from '../../../../projections/pictures/figures/timestamps/o
 import { commas, duration, nodeName } from '../../../../projections/state/format.ts';
 import { parseNodeId } from '../../../../tikv/ids.ts';
 import { along, around, type Box } from '../../../drawing/geometry.ts';
-import { beside, either, Placer, type Spots } from '../../../drawing/placer.ts';
-import { leastType } from '../kit/drawing.ts';
-import { placeNotes, type Note, type Wish } from '../kit/notes.tsx';
-import { linesOf, type Chart, type ChartAsk, type Dot, type Start } from './chart-layout.ts';
+import { beside, either, Placer, type Positions } from '../../../drawing/placer.ts';
+import { minFontSize } from '../kit/drawing.ts';
+import { placeNotes, type Note, type NoteRequest } from '../kit/notes.tsx';
+import {
+  chartLinesOf,
+  type StampChart,
+  type StampChartProps,
+  type StampDot,
+  type TakeoverMarks,
+} from './chart-layout.ts';
 
 /** Only this many of the newest dots get labels. */
 const LABELED = 8;
 
-const dotBox = (dot: Dot): Box => around(dot, dot.radius);
+const dotBox = (dot: StampDot): Box => around(dot, dot.radius);
 
 /** A store has no lane below the chart, so its name would refer to nothing visible. */
-const receiverOf = ({ stamp }: Dot): string =>
+const receiverOf = ({ stamp }: StampDot): string =>
   parseNodeId(stamp.to)?.kind === 'store' ? t('a store') : nodeName(stamp.to);
 
-function valueWish(ask: ChartAsk, dot: Dot): Wish {
+function valueNote(props: StampChartProps, dot: StampDot): NoteRequest {
   const { stamp, hue, refs } = dot;
   const ms = commas(stamp.ms);
-  const isMarked = refs.some(ask.isMarked);
+  const isMarked = refs.some(props.isMarked);
   return {
     texts: [t('{ms} to {node}', { ms, node: receiverOf(dot) }), ms],
-    ...(!isMarked && !ask.narrow && { sizes: [18, 14] }),
+    ...(!isMarked && !props.narrow && { sizes: [18, 14] }),
     hue,
     refs,
     isMarked,
@@ -45,22 +51,26 @@ function valueWish(ask: ChartAsk, dot: Dot): Wish {
 
 /** Candidate positions to the left of `x`, vertically centered at these heights. */
 const leftOf =
-  (x: number, ...middles: number[]): Spots =>
+  (x: number, ...middles: number[]): Positions =>
   ({ width, height }) =>
     middles.map((y) => ({ x: x - width, y: y - height / 2 }));
 
 const between = (from: number, to: number): number[] =>
   [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2].map((part) => from + (to - from) * part);
 
-function startWishes(ask: ChartAsk, { takeover, ring, room }: Start, plot: Box): Wish[] {
-  const { facts, oracle } = ask;
+function takeoverNotes(
+  props: StampChartProps,
+  { takeover, ring, room }: TakeoverMarks,
+  plot: Box,
+): NoteRequest[] {
+  const { facts, oracle } = props;
   const member = nameOf(facts, takeover.member);
   const clock = commas(takeover.clockMs);
   const isJump = hasJumped(takeover);
   const isBehind = takeover.startMs <= takeover.found.ms;
-  const wasGiven = oracle.stamps.some(({ at, ms }) => at < takeover.at && ms >= takeover.clockMs);
+  const wasIssued = oracle.stamps.some(({ at, ms }) => at < takeover.at && ms >= takeover.clockMs);
   const says = t('Its clock says {clock}.', { clock });
-  const danger = wasGiven
+  const danger = wasIssued
     ? t('Its own clock says {clock}.\nThat would go back in time.', { clock })
     : t('Its own clock says {clock}.\nThat may be taken.', { clock });
   const x = ring.x - 16;
@@ -78,13 +88,13 @@ function startWishes(ask: ChartAsk, { takeover, ring, room }: Start, plot: Box):
   return [
     {
       texts: isJump ? [danger, says] : [says],
-      sizes: [leastType(ask.narrow) + (ask.narrow ? 0 : 1)],
+      sizes: [minFontSize(props.narrow) + (props.narrow ? 0 : 1)],
       hue: isJump || isBehind ? 'fault' : 'ink',
       spots: either(leftOf(x, ...near), beside(around(ring, 10), 'below-right')),
     },
     {
       texts: headline,
-      isMarked: refs.some(ask.isMarked),
+      isMarked: refs.some(props.isMarked),
       hue: isBehind ? 'fault' : 'commit',
       refs,
       spots: leftOf(x, ...(isJump ? heights.slice(0, 7) : [ring.y - 40]), ...heights.slice(7)),
@@ -92,12 +102,15 @@ function startWishes(ask: ChartAsk, { takeover, ring, room }: Start, plot: Box):
   ];
 }
 
-function boundWish(ask: ChartAsk, { from, bound }: NonNullable<Chart['level']>): Wish {
+function boundNote(
+  props: StampChartProps,
+  { from, bound }: NonNullable<StampChart['level']>,
+): NoteRequest {
   const ms = commas(bound.ms);
   const refs = ['mark:bound'];
   return {
     texts: [t('Saved bound: {ms}', { ms }), t('Bound: {ms}', { ms })],
-    isMarked: refs.some(ask.isMarked),
+    isMarked: refs.some(props.isMarked),
     hue: 'ink',
     refs,
     spots: ({ width, height }) =>
@@ -106,41 +119,44 @@ function boundWish(ask: ChartAsk, { from, bound }: NonNullable<Chart['level']>):
 }
 
 /** The remark that explains the staircase. It is the first label to be dropped. */
-function aside({ facts, oracle, narrow }: ChartAsk, { level, start, stairs }: Chart): Wish[] {
+function staircaseNote(
+  { facts, oracle, narrow }: StampChartProps,
+  { level, start, stairs }: StampChart,
+): NoteRequest[] {
   const [first] = stairs;
   if (level === null || first === undefined) return [];
-  const sizes = [leastType(narrow)];
+  const sizes = [minFontSize(narrow)];
   if (start !== null) {
     const member = nameOf(facts, start.takeover.member);
     const texts = [t('For all {member} knows, everything below is taken', { member })];
     return [{ texts, sizes, spots: () => [{ x: level.from.x + 12, y: level.from.y + 8 }] }];
   }
   const time = duration(oracle.aheadMs * 1000);
-  const spots: Spots = ({ height }) =>
+  const spots: Positions = ({ height }) =>
     stairs.slice(2).map(({ y }) => ({ x: first.x, y: y - height - 6 }));
   return [
     { texts: [t('The leader keeps saving a bound\nup to {time} ahead', { time })], sizes, spots },
   ];
 }
 
-export function chartNotes(ask: ChartAsk, chart: Chart): Note[] {
+export function chartNotes(props: StampChartProps, chart: StampChart): Note[] {
   const { plot, dots, level, start, fall, pill } = chart;
-  const fallen = (fall === null ? [] : [fall]).map((line): Wish => ({
+  const fallen = (fall === null ? [] : [fall]).map((line): NoteRequest => ({
     texts: [t('back in time')],
     hue: 'fault',
     spots: beside(around(along(line, 0.5), 2), 'right', 'left'),
   }));
-  const wishes = [
-    ...(level === null ? [] : [boundWish(ask, level)]),
-    ...(start === null ? [] : startWishes(ask, start, plot)),
+  const requests = [
+    ...(level === null ? [] : [boundNote(props, level)]),
+    ...(start === null ? [] : takeoverNotes(props, start, plot)),
     ...fallen,
     ...dots
       // A takeover is about the timestamps on its two sides.
       .filter(({ refs }) => start === null || refs.length > 0)
       .slice(-LABELED)
       .toReversed()
-      .map((dot) => valueWish(ask, dot)),
-    ...aside(ask, chart),
+      .map((dot) => valueNote(props, dot)),
+    ...staircaseNote(props, chart),
   ];
   const taken = [
     ...dots.map(dotBox),
@@ -149,5 +165,5 @@ export function chartNotes(ask: ChartAsk, chart: Chart): Note[] {
     ...(pill ? [pill.box] : []),
   ];
   const area = { ...plot, x: plot.x + 6, width: plot.width - 6 };
-  return placeNotes(new Placer(area, taken, linesOf(chart)), wishes, ask.narrow);
+  return placeNotes(new Placer(area, taken, chartLinesOf(chart)), requests, props.narrow);
 }

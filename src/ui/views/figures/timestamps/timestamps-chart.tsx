@@ -5,16 +5,16 @@ import type { ReactNode } from 'react';
 import { hasJumped } from '../../../../projections/pictures/figures/timestamps/oracle.ts';
 import { commas } from '../../../../projections/state/format.ts';
 import type { Point } from '../../../drawing/geometry.ts';
-import { leastType } from '../kit/drawing.ts';
-import { Arrow, Label, Line, Thing, Tile } from '../kit/sheet.tsx';
-import type { Chart, Start } from './chart-layout.ts';
+import { minFontSize } from '../kit/drawing.ts';
+import { Arrow, Label, Line, Markable, Tile } from '../kit/primitives.tsx';
+import type { StampChart, TakeoverMarks } from './chart-layout.ts';
 
 const outline = line<Point>(
   ({ x }) => x,
   ({ y }) => y,
 );
 
-function Stairs({ chart: { stairs, plot, start } }: { chart: Chart }) {
+function Stairs({ chart: { stairs, plot, start } }: { chart: StampChart }) {
   const end = start?.ring.x ?? Infinity;
   const below = area<Point>(
     ({ x }) => Math.min(x, end),
@@ -30,12 +30,12 @@ function Stairs({ chart: { stairs, plot, start } }: { chart: Chart }) {
   );
 }
 
-function Takeover({ start: { takeover, clock, ring, jump } }: { start: Start }) {
+function Takeover({ start: { takeover, clock, ring, jump } }: { start: TakeoverMarks }) {
   const isSafe = takeover.startMs > takeover.found.ms && !hasJumped(takeover);
   return (
     <>
       <Line from={clock.from} to={clock.to} kind="dashed" />
-      <Thing refs={['mark:jump']}>
+      <Markable refs={['mark:jump']}>
         {jump !== null && <Arrow {...jump} hue="commit" weight={5} />}
         <circle
           className="timestamps-ring"
@@ -44,13 +44,13 @@ function Takeover({ start: { takeover, clock, ring, jump } }: { start: Start }) 
           cy={ring.y}
           r={7}
         />
-      </Thing>
+      </Markable>
     </>
   );
 }
 
 interface ChartProps {
-  readonly chart: Chart;
+  readonly chart: StampChart;
   readonly narrow: boolean;
   readonly isBoundMarked: boolean;
 }
@@ -67,7 +67,7 @@ export function TimestampsChart({ chart, narrow, isBoundMarked }: ChartProps): R
           <Label
             x={plot.x - 10}
             y={y}
-            size={leastType(narrow)}
+            size={minFontSize(narrow)}
             anchor="end"
             ink="muted"
             text={commas(ms)}
@@ -77,9 +77,9 @@ export function TimestampsChart({ chart, narrow, isBoundMarked }: ChartProps): R
       <Arrow from={foot} to={plot} hue="ink" weight={1.5} />
       <path className="timestamps-order" d={outline(chart.order) ?? ''} />
       {level !== null && (
-        <Thing refs={['mark:bound']}>
+        <Markable refs={['mark:bound']}>
           <Line from={level.from} to={level.to} kind={isBoundMarked ? 'heavy' : 'strong'} />
-        </Thing>
+        </Markable>
       )}
       {start !== null && <Takeover start={start} />}
       {fall !== null && (
@@ -89,9 +89,9 @@ export function TimestampsChart({ chart, narrow, isBoundMarked }: ChartProps): R
         </>
       )}
       {dots.map(({ x, y, radius, hue, refs }, i) => (
-        <Thing key={i} refs={refs}>
+        <Markable key={i} refs={refs}>
           <circle className="timestamps-dot" data-tone={hue} cx={x} cy={y} r={radius} />
-        </Thing>
+        </Markable>
       ))}
     </>
   );

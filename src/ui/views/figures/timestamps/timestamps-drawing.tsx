@@ -2,14 +2,14 @@
 
 import { t } from '../../../../language/translate.ts';
 import {
-  unsolved,
+  withoutSpoilers,
   type TimestampsFacts,
 } from '../../../../projections/pictures/figures/timestamps/timestamps-facts.ts';
 import { grown } from '../../../drawing/geometry.ts';
 import { instantOf, type DrawingProps } from '../kit/drawing.ts';
-import { Lanes, TimeAxis } from '../kit/lanes.tsx';
+import { Lanes, TimeAxis } from '../kit/lanes-view.tsx';
 import { Notes } from '../kit/notes.tsx';
-import { Arrow, Badge, Line, Sheet, Thing, Tile, Title } from '../kit/sheet.tsx';
+import { Arrow, Badge, Line, FigureSvg, Markable, Tile, Title } from '../kit/primitives.tsx';
 import { TimestampsChart } from './timestamps-chart.tsx';
 import { layOutTimestamps } from './timestamps-layout.ts';
 import { TIMESTAMPS } from '../../../../projections/pictures/figures/timestamps/timestamps-figure.ts';
@@ -23,7 +23,7 @@ function aboutWords({ hidesNewest, oracle }: TimestampsFacts, narrow: boolean): 
 
 function TimestampsDrawing(props: DrawingProps<TimestampsFacts>) {
   const { room, narrow, isMarked, isSecret } = props;
-  const facts = isSecret ? unsolved(props.facts) : props.facts;
+  const facts = isSecret ? withoutSpoilers(props.facts) : props.facts;
   const { axis, lanes, chart, chartNotes, moment, handles, rail, height } = layOutTimestamps({
     ...props,
     facts,
@@ -36,7 +36,7 @@ function TimestampsDrawing(props: DrawingProps<TimestampsFacts>) {
   const held = moment && x(instantOf(moment, moment.value));
   const heldLane = layout.lanes.find(({ key }) => key === moment?.of);
   return (
-    <Sheet width={room.width} height={height} narrow={narrow} handles={handles}>
+    <FigureSvg width={room.width} height={height} narrow={narrow} handles={handles}>
       <Title width={room.width} narrow={narrow} about={aboutWords(facts, narrow)}>
         {facts.oracle === null ? t('Leaders and their leases') : t('Timestamps given out')}
       </Title>
@@ -55,7 +55,7 @@ function TimestampsDrawing(props: DrawingProps<TimestampsFacts>) {
         <rect key={i} className="timestamps-clearing" {...grown(note, 4, 0)} />
       ))}
       {overlap !== null && (
-        <Thing refs={['mark:overlap']}>
+        <Markable refs={['mark:overlap']}>
           <Tile
             {...overlap}
             hue="fault"
@@ -63,19 +63,19 @@ function TimestampsDrawing(props: DrawingProps<TimestampsFacts>) {
             isMarked={isOverlapMarked}
             radius={0}
           />
-        </Thing>
+        </Markable>
       )}
       <Lanes layout={layout} />
       {answers.map((answer, i) => (
         <Arrow key={i} {...answer} />
       ))}
       {badges.map((badge, i) => (
-        <Thing key={i} refs={badge.refs}>
+        <Markable key={i} refs={badge.refs}>
           <Badge {...badge} />
-        </Thing>
+        </Markable>
       ))}
       <Notes notes={[...chartNotes, ...notes]} />
-    </Sheet>
+    </FigureSvg>
   );
 }
 

@@ -1,11 +1,11 @@
 // Lays out the lanes of the Timestamps figure: their bars, badges and arrows, and the labels for them.
 
 import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
-import type { Deed } from '../../../../projections/pictures/figures/timestamps/deeds.ts';
+import type { LaneOperation } from '../../../../projections/pictures/figures/timestamps/lane-operations.ts';
 import {
   twoLineWords,
-  deedHue,
-  deedWords,
+  laneOpHue,
+  laneOpWords,
   instantWords,
   nameOf,
   overlapWords,
@@ -14,33 +14,33 @@ import {
   unseenEndWords,
 } from '../../../../projections/pictures/figures/timestamps/lane-words.ts';
 import type {
-  Instant,
-  Span,
-  SpanKind,
+  LaneInstant,
+  LaneSpan,
+  LaneSpanKind,
 } from '../../../../projections/pictures/figures/timestamps/spans.ts';
 import { overlapsOf } from '../../../../projections/pictures/figures/timestamps/store-spans.ts';
 import type {
-  Party,
+  LaneNode,
   TimestampsFacts,
 } from '../../../../projections/pictures/figures/timestamps/timestamps-facts.ts';
 import { isPdNode, type Micros } from '../../../../tikv/ids.ts';
 import { around, sidesOf, type Box, type Point, type Segment } from '../../../drawing/geometry.ts';
 import { beside, either, inside } from '../../../drawing/placer.ts';
 import type { IconName } from '../../../components/icon.tsx';
-import { leastType, type DrawingProps } from '../kit/drawing.ts';
+import { minFontSize, type DrawingProps } from '../kit/drawing.ts';
 import {
   labelLanes,
   layOutLanes,
-  type Bar,
-  type Lane,
+  type LaneBar,
+  type FigureLane,
   type LanesLayout,
 } from '../kit/lanes-layout.ts';
-import type { Named } from '../kit/name-card.tsx';
-import type { Note, Wish } from '../kit/notes.tsx';
-import type { Look } from '../kit/sheet.tsx';
+import type { NameCardData } from '../kit/name-card.tsx';
+import type { Note, NoteRequest } from '../kit/notes.tsx';
+import type { TileStyle } from '../kit/primitives.tsx';
 
-export interface LanesAsk extends DrawingProps<TimestampsFacts> {
-  readonly parties: readonly Party[];
+export interface LanesProps extends DrawingProps<TimestampsFacts> {
+  readonly parties: readonly LaneNode[];
   readonly top: number;
   /** The height of a lane together with its gap. */
   readonly pitch: number;
@@ -48,7 +48,7 @@ export interface LanesAsk extends DrawingProps<TimestampsFacts> {
 }
 
 interface PlacedBadge extends Point {
-  readonly instant: Instant;
+  readonly instant: LaneInstant;
   readonly icon: IconName;
   readonly hue: Hue;
   readonly radius: number;
@@ -65,7 +65,7 @@ export interface TimestampsLanes {
   readonly notes: readonly Note[];
 }
 
-const SPANS: Readonly<Record<SpanKind, readonly [Hue, Look]>> = {
+const SPANS: Readonly<Record<LaneSpanKind, readonly [Hue, TileStyle]>> = {
   election: ['election', 'soft'],
   down: ['cloth', 'wash'],
   leads: ['ink', 'solid'],
@@ -77,14 +77,14 @@ const SPANS: Readonly<Record<SpanKind, readonly [Hue, Look]>> = {
   order: ['election', 'dashed'],
 };
 
-const BADGES: Readonly<Record<Instant['kind'], readonly [Hue, IconName]>> = {
+const BADGES: Readonly<Record<LaneInstant['kind'], readonly [Hue, IconName]>> = {
   died: ['fault', 'close'],
   restart: ['ink', 'restart'],
   vote: ['election', 'check'],
   cut: ['fault', 'cut'],
 };
 
-const LOOKS: Readonly<Record<Party['role'], Named['look']>> = {
+const LOOKS: Readonly<Record<LaneNode['role'], NameCardData['look']>> = {
   leader: 'leader',
   follower: 'follower',
   candidate: 'candidate',
@@ -94,62 +94,64 @@ const LOOKS: Readonly<Record<Party['role'], Named['look']>> = {
   client: 'follower',
 };
 
-function refsOf({ node, role }: Party): string[] {
+function refsOf({ node, role }: LaneNode): string[] {
   if (isPdNode(node)) return [node, 'pd'];
   return [role === 'client' ? `client:${node}` : `store:${node}`];
 }
 
 /** A mark refers to the newest span of its kind, preferring one on a highlighted store. */
-function isNamed({ facts, isMarked }: LanesAsk, span: Span): boolean {
+function isNamed({ facts, isMarked }: LanesProps, span: LaneSpan): boolean {
   const same = facts.spans.filter(({ kind }) => kind === span.kind);
   const pointedAt = same.filter(({ node }) => isMarked(`store:${node}`));
   if (pointedAt.length === 0) return span === same.at(-1);
   return span === pointedAt.findLast(({ node }) => node === span.node);
 }
 
-function spanBar(ask: LanesAsk, span: Span): Bar {
+function spanBar(props: LanesProps, span: LaneSpan): LaneBar {
   const { kind, from, to } = span;
   const [hue, look] = SPANS[kind];
-  const refs = isNamed(ask, span) ? [`mark:${kind}`] : [];
-  const isMarked = refs.some(ask.isMarked);
+  const refs = isNamed(props, span) ? [`mark:${kind}`] : [];
+  const isMarked = refs.some(props.isMarked);
   // Once a successor is waiting, “its lease runs on” may no longer be true, so use only the short wording.
-  const labels = spanWords(span).slice(span === awaitedLease(ask)?.lease ? -1 : 0);
+  const labels = spanWords(span).slice(span === awaitedLease(props)?.lease ? -1 : 0);
   return { key: `${kind}/${from}`, from, to, hue, look, labels, refs, isMarked };
 }
 
 /** A client's wait for a timestamp gets a bar only if it takes longer than this, or is the client's last operation. */
-const BRIEF: Micros = 250_000;
+const SHORT_WAIT: Micros = 250_000;
 
-function deedBars(ask: LanesAsk, client: string): Bar[] {
-  const { deeds } = ask.facts;
-  const own = deeds
-    .filter((deed) => deed.client === client)
+function operationBars(props: LanesProps, client: string): LaneBar[] {
+  const { operations } = props.facts;
+  const own = operations
+    .filter((operation) => operation.client === client)
     .filter(
       ({ kind, from, to }, i, all) =>
-        kind !== 'timestamp' || to - from > BRIEF || i === all.length - 1,
+        kind !== 'timestamp' || to - from > SHORT_WAIT || i === all.length - 1,
     );
   // Concurrent operations with the same result share a bar.
-  const isTwin = (a: Deed, b: Deed | undefined): boolean =>
-    b !== undefined && b.from < a.to && deedWords(a)[0] === deedWords(b)[0];
-  return own.flatMap((deed, i): Bar[] => {
+  const isDuplicate = (a: LaneOperation, b: LaneOperation | undefined): boolean =>
+    b !== undefined && b.from < a.to && laneOpWords(a)[0] === laneOpWords(b)[0];
+  return own.flatMap((operation, i): LaneBar[] => {
     const before = own[i - 1];
     const next = own[i + 1];
-    if (isTwin(deed, next)) return [];
-    const from = before !== undefined && isTwin(before, deed) ? before.from : deed.from;
-    const isNewest = deed === deeds.findLast(({ kind }) => kind === deed.kind);
-    const refs = isNewest && deed.kind !== 'other' ? [`mark:${deed.kind}`] : [];
-    const isMarked = refs.some(ask.isMarked);
-    const isPast = next !== undefined && !isMarked && deed.missed === null;
+    if (isDuplicate(operation, next)) return [];
+    const from =
+      before !== undefined && isDuplicate(before, operation) ? before.from : operation.from;
+    const isNewest = operation === operations.findLast(({ kind }) => kind === operation.kind);
+    const refs = isNewest && operation.kind !== 'other' ? [`mark:${operation.kind}`] : [];
+    const isMarked = refs.some(props.isMarked);
+    const isPast = next !== undefined && !isMarked && operation.missed === null;
     return [
       {
-        key: `op/${deed.op}`,
+        key: `op/${operation.op}`,
         from,
-        to: Math.min(deed.to, next?.from ?? Infinity),
-        hue: isPast ? 'cloth' : deedHue(deed),
-        look: deed.state === 'ok' && deed.kind !== 'timestamp' && isMarked ? 'solid' : 'soft',
+        to: Math.min(operation.to, next?.from ?? Infinity),
+        hue: isPast ? 'cloth' : laneOpHue(operation),
+        look:
+          operation.state === 'ok' && operation.kind !== 'timestamp' && isMarked ? 'solid' : 'soft',
         labels: [
-          ...(isMarked && ask.pitch >= 56 ? twoLineWords(deed) : []),
-          ...deedWords(deed, ask.narrow),
+          ...(isMarked && props.pitch >= 56 ? twoLineWords(operation) : []),
+          ...laneOpWords(operation, props.narrow),
         ],
         refs,
         isMarked,
@@ -159,7 +161,7 @@ function deedBars(ask: LanesAsk, client: string): Bar[] {
 }
 
 /** The lease of a member that is still down, and its successor's wait. */
-function awaitedLease({ facts }: LanesAsk): { lease: Span; wait: Span } | null {
+function awaitedLease({ facts }: LanesProps): { lease: LaneSpan; wait: LaneSpan } | null {
   const lease = facts.spans.findLast(({ kind }) => kind === 'lease-left');
   if (lease === undefined) return null;
   const isDown = facts.servers.some(({ node, role }) => node === lease.node && role === 'down');
@@ -169,25 +171,25 @@ function awaitedLease({ facts }: LanesAsk): { lease: Span; wait: Span } | null {
   return after.length <= 1 ? { lease, wait } : null;
 }
 
-function leaseCaption(ask: LanesAsk, { lanes }: LanesLayout): Wish[] {
-  const awaited = awaitedLease(ask);
+function leaseCaption(props: LanesProps, { lanes }: LanesLayout): NoteRequest[] {
+  const awaited = awaitedLease(props);
   const bar = lanes.find(({ key }) => key === awaited?.lease.node)?.bars.at(-1);
   if (awaited === null || bar === undefined) return [];
-  const texts = unseenEndWords(nameOf(ask.facts, awaited.wait.node));
-  return [{ texts, sizes: [leastType(ask.narrow)], spots: beside(bar.box, 'right') }];
+  const texts = unseenEndWords(nameOf(props.facts, awaited.wait.node));
+  return [{ texts, sizes: [minFontSize(props.narrow)], spots: beside(bar.box, 'right') }];
 }
 
 const ROOMY_GAP = 20;
 
-function laneOf(ask: LanesAsk, party: Party): Lane {
-  const { facts, pitch, isMarked } = ask;
+function laneOf(props: LanesProps, party: LaneNode): FigureLane {
+  const { facts, pitch, isMarked } = props;
   const { node, name, role } = party;
   const refs = refsOf(party);
   // Store lanes have room between them for arrows and labels.
   const isRoomy = facts.oracle === null && pitch >= 48;
   const gap = isRoomy ? Math.max(ROOMY_GAP, pitch * 0.38) : Math.max(5, pitch * 0.17);
   const height = pitch - gap;
-  const lease = awaitedLease(ask)?.lease;
+  const lease = awaitedLease(props)?.lease;
   // After that lease, its caption replaces the “down” bar.
   const end = lease?.node === node ? lease.from : Infinity;
   const spans = facts.spans.filter((span) => span.node === node && span.from <= end);
@@ -200,11 +202,12 @@ function laneOf(ask: LanesAsk, party: Party): Lane {
     gap,
     // If the lanes are close together, a label below its bar would seem to belong to the next lane.
     sides: gap < ROOMY_GAP ? ['right', 'left'] : ['right', 'left', 'below'],
-    bars: role === 'client' ? deedBars(ask, node) : spans.map((span) => spanBar(ask, span)),
+    bars:
+      role === 'client' ? operationBars(props, node) : spans.map((span) => spanBar(props, span)),
   };
 }
 
-function badgesOf({ facts, narrow, isMarked }: LanesAsk, layout: LanesLayout): PlacedBadge[] {
+function badgesOf({ facts, narrow, isMarked }: LanesProps, layout: LanesLayout): PlacedBadge[] {
   const badges: PlacedBadge[] = [];
   for (const instant of facts.instants.toReversed()) {
     const { node, kind, at } = instant;
@@ -224,26 +227,26 @@ function badgesOf({ facts, narrow, isMarked }: LanesAsk, layout: LanesLayout): P
   return badges;
 }
 
-const isRestartOf = (death: Instant, { node, kind, at }: Instant): boolean =>
-  node === death.node && kind === 'restart' && at - death.at < BRIEF;
+const isRestartOf = (death: LaneInstant, { node, kind, at }: LaneInstant): boolean =>
+  node === death.node && kind === 'restart' && at - death.at < SHORT_WAIT;
 
 /** An arrow that crossed other lanes would hide their bars, so only adjacent lanes get one. */
-function answersOf({ facts }: LanesAsk, { lanes, x }: LanesLayout): TimestampsLanes['answers'] {
-  return facts.deeds.flatMap((deed) => {
-    const [store, client] = [deed.store, deed.client].map((node) =>
+function answersOf({ facts }: LanesProps, { lanes, x }: LanesLayout): TimestampsLanes['answers'] {
+  return facts.operations.flatMap((operation) => {
+    const [store, client] = [operation.store, operation.client].map((node) =>
       lanes.find(({ key }) => key === node),
     );
-    if (store === undefined || client === undefined || deed.servedAt === null) return [];
+    if (store === undefined || client === undefined || operation.servedAt === null) return [];
     const isNext = Math.abs(lanes.indexOf(store) - lanes.indexOf(client)) === 1;
-    if (!isNext || deed.state !== 'ok' || client.gap < ROOMY_GAP) return [];
+    if (!isNext || operation.state !== 'ok' || client.gap < ROOMY_GAP) return [];
     const reach = (Math.sign(client.y - store.y) * (store.barHeight ?? store.height)) / 2;
-    const from = { x: x(deed.servedAt), y: store.y + reach };
-    const to = { x: x((deed.servedAt + deed.to) / 2), y: client.y - reach * 1.25 };
-    return [{ from, to, hue: deedHue(deed) }];
+    const from = { x: x(operation.servedAt), y: store.y + reach };
+    const to = { x: x((operation.servedAt + operation.to) / 2), y: client.y - reach * 1.25 };
+    return [{ from, to, hue: laneOpHue(operation) }];
   });
 }
 
-function overlapOf({ facts }: LanesAsk, { lanes, x }: LanesLayout): Box | null {
+function overlapOf({ facts }: LanesProps, { lanes, x }: LanesLayout): Box | null {
   const found = overlapsOf(facts.spans).at(-1);
   if (found === undefined) return null;
   const { first, second } = found;
@@ -254,7 +257,7 @@ function overlapOf({ facts }: LanesAsk, { lanes, x }: LanesLayout): Box | null {
   return { x: x(second.from), y: upper.y + reach, width, height: lower.y - upper.y - 2 * reach };
 }
 
-function badgeWish({ isMarked }: LanesAsk, badge: PlacedBadge): Wish {
+function badgeNote({ isMarked }: LanesProps, badge: PlacedBadge): NoteRequest {
   const { instant, hue, refs, radius, y } = badge;
   const box = around(badge, radius);
   const spots =
@@ -266,7 +269,7 @@ function badgeWish({ isMarked }: LanesAsk, badge: PlacedBadge): Wish {
   return { texts: instantWords(instant), hue, refs, isMarked: refs.some(isMarked), spots };
 }
 
-const overlapWish = ({ isMarked }: LanesAsk, box: Box): Wish => ({
+const overlapNote = ({ isMarked }: LanesProps, box: Box): NoteRequest => ({
   texts: overlapWords(),
   hue: 'fault',
   refs: ['mark:overlap'],
@@ -274,9 +277,9 @@ const overlapWish = ({ isMarked }: LanesAsk, box: Box): Wish => ({
   spots: either(inside(box), beside(box, 'right', 'left')),
 });
 
-export function layOutTimestampsLanes(ask: LanesAsk): TimestampsLanes {
-  const { facts, parties, top, room, to, narrow } = ask;
-  const lanes = parties.map((party) => laneOf(ask, party));
+export function layOutTimestampsLanes(props: LanesProps): TimestampsLanes {
+  const { facts, parties, top, room, to, narrow } = props;
+  const lanes = parties.map((party) => laneOf(props, party));
   const nameWidth = narrow ? 66 : 132;
   const layout = layOutLanes({
     left: 0,
@@ -288,18 +291,18 @@ export function layOutTimestampsLanes(ask: LanesAsk): TimestampsLanes {
     lanes,
     nameWidth,
   });
-  const badges = badgesOf(ask, layout);
-  const answers = answersOf(ask, layout);
-  const overlap = overlapOf(ask, layout);
+  const badges = badgesOf(props, layout);
+  const answers = answersOf(props, layout);
+  const overlap = overlapOf(props, layout);
   const notes = labelLanes(layout, {
     boxes: badges.map((badge) => around(badge, badge.radius)),
     lines: [...answers, ...(overlap === null ? [] : sidesOf(overlap))],
-    wishes: [
-      ...(overlap === null ? [] : [overlapWish(ask, overlap)]),
+    notes: [
+      ...(overlap === null ? [] : [overlapNote(props, overlap)]),
       ...badges
         .filter(({ instant }) => instant.kind !== 'died')
-        .map((each) => badgeWish(ask, each)),
-      ...leaseCaption(ask, layout),
+        .map((each) => badgeNote(props, each)),
+      ...leaseCaption(props, layout),
     ],
   });
   return { layout, badges, answers, overlap, notes };

@@ -1,68 +1,68 @@
 // Lays out the Timestamps figure, dividing its space among the title, the chart, the axis, the lanes and a handle.
 
 import type {
-  Party,
+  LaneNode,
   TimestampsFacts,
 } from '../../../../projections/pictures/figures/timestamps/timestamps-facts.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
-import { instantOf, type DrawingProps, type FigureHandle, type Held } from '../kit/drawing.ts';
+import { instantOf, type DrawingProps, type FigureHandle, type HandleRef } from '../kit/drawing.ts';
 import { axisEnd } from '../kit/lanes-layout.ts';
-import { AXIS } from '../kit/lanes.tsx';
+import { AXIS } from '../kit/lanes-view.tsx';
 import { layOutChart } from './chart-layout.ts';
 import { chartNotes } from './chart-notes.ts';
 import { layOutTimestampsLanes } from './timestamps-lanes-layout.ts';
 
 type Props = DrawingProps<TimestampsFacts>;
 
-const LEAST_PITCH = 27;
-const LEAST_CHART = 130;
-const LEAST_SPAN: Micros = 2_000_000;
+const MIN_PITCH = 27;
+const MIN_CHART = 130;
+const MIN_SPAN: Micros = 2_000_000;
 /** The axis leaves this much time after a handle's last value, so that it does not grow during a drag. */
 const AFTERMATH: Micros = 1_200_000;
 
-function partiesOf({ facts, handles, isMarked }: Props): Party[] {
+function participantsOf({ facts, handles, isMarked }: Props): LaneNode[] {
   const { servers, clients, spans, oracle } = facts;
   // The first client goes next to the first store, which is where lessons begin.
   if (oracle === null) return [...clients.slice(0, 1), ...servers, ...clients.slice(1)];
-  const isBusy = ({ node }: Party): boolean => spans.some((span) => span.node === node);
+  const isBusy = ({ node }: LaneNode): boolean => spans.some((span) => span.node === node);
   const members = servers.filter((each) => isMarked('pd') || isBusy(each) || isMarked(each.node));
   // A step that is only about the jump gives the clients' space to the chart.
-  const refs = facts.deeds.flatMap(({ kind, client }) => [`mark:${kind}`, `client:${client}`]);
+  const refs = facts.operations.flatMap(({ kind, client }) => [`mark:${kind}`, `client:${client}`]);
   const isNeeded = refs.some(isMarked) || handles.some(({ place }) => place === 'time');
   return isMarked('mark:jump') && !isNeeded ? members : [...members, ...clients];
 }
 
-function endOf({ facts, narrow, isMarked }: Props, moment: Held | undefined): Micros {
+function endOf({ facts, narrow, isMarked }: Props, moment: HandleRef | undefined): Micros {
   const { from, now, spans, oracle } = facts;
   // A marked read needs room for its label after it. A label before it would make the read seem earlier.
   const tail = oracle !== null && !narrow && isMarked('mark:read') ? 0.38 : 0.05;
   const reach = moment?.values.map((value) => instantOf(moment, value) + AFTERMATH) ?? [];
-  const last = Math.max(from + LEAST_SPAN, now + (now - from) * tail, ...spans.map(({ to }) => to));
+  const last = Math.max(from + MIN_SPAN, now + (now - from) * tail, ...spans.map(({ to }) => to));
   return axisEnd(from, Math.max(last, ...reach));
 }
 
 export function layOutTimestamps(props: Props) {
   const { facts, room, narrow, handles } = props;
   const { oracle } = facts;
-  const parties = partiesOf(props);
+  const parties = participantsOf(props);
   const moment = handles.find(({ place }) => place === 'time');
   const clock = handles.find(({ place }) => place === 'clock');
   const head = narrow ? 24 : 40;
-  const foot = moment === undefined ? 0 : narrow ? 40 : 46;
-  const free = room.height - head - AXIS - 4 - foot;
+  const footer = moment === undefined ? 0 : narrow ? 40 : 46;
+  const free = room.height - head - AXIS - 4 - footer;
   const share =
     (oracle === null ? free : free * (facts.showsBound ? 0.4 : 0.5)) / Math.max(1, parties.length);
-  const pitch = Math.max(LEAST_PITCH, Math.min(share, oracle === null ? 124 : 66));
-  const chartHeight = oracle === null ? 0 : Math.max(LEAST_CHART, free - pitch * parties.length);
+  const pitch = Math.max(MIN_PITCH, Math.min(share, oracle === null ? 124 : 66));
+  const chartHeight = oracle === null ? 0 : Math.max(MIN_CHART, free - pitch * parties.length);
   const axis = head + chartHeight;
   const to = endOf(props, moment);
   const top = axis + AXIS + 4;
   const lanes = layOutTimestampsLanes({ ...props, parties, top, pitch, to });
   const { x, bottom } = lanes.layout;
-  const ask = oracle && { ...props, oracle, x, top: head - 4, bottom: axis, held: clock };
-  const chart = ask && layOutChart(ask);
+  const chartProps = oracle && { ...props, oracle, x, top: head - 4, bottom: axis, held: clock };
+  const chart = chartProps && layOutChart(chartProps);
   // The vertical center of the row in which a lane's handle moves.
-  const rail = bottom + foot / 2 - 2;
+  const rail = bottom + footer / 2 - 2;
   const placed: FigureHandle[] = [];
   if (moment)
     placed.push({ held: moment, spot: (value) => ({ x: x(instantOf(moment, value)), y: rail }) });
@@ -71,10 +71,10 @@ export function layOutTimestamps(props: Props) {
     axis,
     lanes,
     chart,
-    chartNotes: ask && chart ? chartNotes(ask, chart) : [],
+    chartNotes: chartProps && chart ? chartNotes(chartProps, chart) : [],
     moment,
     handles: placed,
     rail,
-    height: Math.floor(bottom + foot + 0.01),
+    height: Math.floor(bottom + footer + 0.01),
   };
 }

@@ -1,0 +1,52 @@
+// Defines the components of the cluster that is active in this thread, and helpers that update them.
+
+import type { LabCore } from '../../lab/core/lab-core.ts';
+import type { ClusterEntry } from '../storage/cluster-list.ts';
+import type { LiveCluster } from './live-cluster.ts';
+import type { Judging } from './judging.ts';
+import type { Playback } from './playback.ts';
+import type { WatchedCondition } from './watched-condition.ts';
+import type { Activity } from './activity.ts';
+import type { Readers } from './readers.ts';
+import type { Savepoints } from './savepoints.ts';
+
+export interface ActiveCluster {
+  readonly lab: LabCore;
+  /** Replaced when a history that started in memory gets its disks. */
+  live: LiveCluster;
+  /** An older history is upgraded to this edition when it continues. */
+  readonly edition: number;
+  /** The number of calls that are advancing time. */
+  movers: number;
+  readonly readers: Readers;
+  readonly underWay: Activity;
+  readonly judging: Judging;
+  readonly savepoints: Savepoints;
+  /** The recording that is being played back, if any. */
+  playback: Playback | null;
+  /** The condition that frames are advancing toward, if any. */
+  shown: WatchedCondition | null;
+  /** Set when a switch to or from Traffic is about to end this cluster. */
+  parkedAs?: ClusterEntry;
+}
+
+/** Ends any playback, so that the history is the user's own from now on. */
+export function goLive(running: ActiveCluster): void {
+  running.playback = null;
+  running.live.conductor.goLive(running.edition);
+}
+
+/** Records that a call has started or stopped advancing time. */
+export function setAdvancing(running: ActiveCluster, isAdvancing: boolean): void {
+  running.movers += isAdvancing ? 1 : -1;
+  running.live.moves(isAdvancing);
+}
+
+/** Continues the same history on other disks. Call this inside `lab.serve`. */
+export function replaceLive(running: ActiveCluster, live: LiveCluster): void {
+  running.live = live;
+  running.lab.attach(live.conductor);
+  for (let mover = 0; mover < running.movers; mover++) live.moves(true);
+  if (running.playback === null) live.conductor.goLive(running.edition);
+  else running.playback.attach(live.conductor);
+}

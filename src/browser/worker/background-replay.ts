@@ -1,0 +1,136 @@
+// Replays a cluster in memory to another moment, alongside the live one and invisible to the page. The replay starts from
+// the last savepoint that both histories share, and keeps the records that the page will need.
+
+import { clonePlain } from '../../base/plain.ts';
+import { divergenceTime, runTo, type Destination } from '../../lab/histories/destination.ts';
+import { keepWorld } from '../../projections/state/copy-on-write.ts';
+import type { World } from '../../projections/state/world.ts';
+import { Conductor, type ConductorOptions } from '../../sim/conductor.ts';
+import { memoryHosts, type MemoryHosts } from '../../sim/memory-hosts.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import { planOf, type Recording } from '../../sim/recording.ts';
+import { replayBefore, type Cut } from '../../sim/replay.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { savepointHook, type ClusterEnv } from './live-cluster.ts';
+import type { ReadersState, Readers } from './readers.ts';
+import type { Savepoints } from './savepoints.ts';
+
+/** Records, and the world before the first of them. */
+interface RecordSegment {
+  readonly begin: World;
+  readonly records: JournalRecord[];
+}
+
+/** The page gets at most two segments of this many records. It would soon drop older ones anyway. */
+const SEGMENT_RECORDS = 100_000;
+
+/** A background replay shows its progress only once it has taken this long. */
+export const QUIET_MS = 400;
+
+export interface BackgroundReplay {
+  readonly readers: Readers;
+  readonly conductor: Conductor;
+  readonly hosts: MemoryHosts;
+  readonly dropped: readonly string[];
+  /** How many records the journal has in common with the live one. */
+  readonly shared: number;
+  /** Returns what the page has not seen. Later records go to `onRecords`. */
+  readonly handOver: (onRecords: ClusterEnv['onRecords']) => RecordSegment;
+}
+
+export interface ReplayContext {
+  newReaders(savepoints: Savepoints): Readers;
+  surroundings(readers: Readers): ClusterEnv;
+}
+
+type Live = Pick<Readers, 'lab' | 'savepoints'>;
+
+/** Readers and disks as they were at the last savepoint before an instant, and a function that starts the conductor. */
+function restore(cluster: ReplayContext, live: Live, recording: Recording, instant: Micros) {
+  const readers = cluster.newReaders(live.savepoints.before(instant));
+  const point = readers.savepoints.newest;
+  const hosts = memoryHosts({ images: point?.disks ?? recording.base ?? [] });
+  if (point !== null) {
+    readers.load(point.followers as ReadersState);
+    readers.lab.journal.recall(live.lab.journal);
+  } else if (recording.base !== undefined) readers.lab.begin(recording.base);
+  const start = (hooks: Pick<ConductorOptions, 'onRecords' | 'betweenWindows'>) => {
+    const options = { ...planOf(recording), hosts, ...hooks };
+    if (point === null) return Conductor.start(options);
+    const commands = recording.commands.slice(0, point.commands);
+    return Conductor.load(options, clonePlain(point.conductor), commands);
+  };
+  return { readers, hosts, start };
+}
+
+/** Records between the savepoints that `prepare` takes, and the fewest and most that it replays. */
+const NEAR_EVERY = 8000;
+const NEAR_ENOUGH = 100;
+const PREPARED_MAX = 300_000;
+
+/** Takes savepoints up to just before a past moment of the live history, so that acting there replays almost nothing. */
+export async function prepare(cluster: ReplayContext, live: Live, cut: Cut): Promise<void> {
+  const recording = live.lab.conductor.recording();
+  const { records, now } = live.lab.conductor;
+  const from = live.savepoints.before(cut.at).newest?.records ?? 0;
+  const far = (cut.records ?? records) - from;
+  if (cut.at > now || far < NEAR_ENOUGH || (cut.records !== null && far > PREPARED_MAX)) return;
+  const { readers, hosts, start } = restore(cluster, live, recording, cut.at);
+  const { savepoints } = readers;
+  const conductor = await start({
+    onRecords: (batch) => void readers.take(batch),
+    betweenWindows: (running) =>
+      running.records < (savepoints.newest?.records ?? 0) + NEAR_EVERY
+        ? null
+        : savepoints.take(running, hosts, readers),
+  });
+  await replayBefore(conductor, recording, cut.at, {});
+  await savepoints.take(conductor, hosts, readers);
+  live.savepoints.keepNear(savepoints);
+}
+
+/** @throws ReplayRefused, or what `onProgress` throws. */
+export async function replayInBackground(
+  cluster: ReplayContext,
+  live: Live,
+  destination: Destination,
+  onProgress: (done: Micros, of: Micros) => Promise<void>,
+): Promise<BackgroundReplay> {
+  const { recording, cut } = destination;
+  const divergesAt = divergenceTime(live.lab.conductor.recording(), destination);
+  const { readers, hosts, start } = restore(cluster, live, recording, divergesAt ?? 0);
+  const { lab } = readers;
+  const newSegment = (): RecordSegment => ({ begin: keepWorld(lab.world), records: [] });
+  let segments = divergesAt === null ? [newSegment()] : [];
+  let onRecords: ClusterEnv['onRecords'] = (records) => {
+    readers.take(records);
+    const last = segments.at(-1);
+    if (last === undefined) return;
+    for (const record of records) last.records.push(record);
+    if (last.records.length >= SEGMENT_RECORDS) segments = [last, newSegment()];
+  };
+  const conductor = await start({
+    onRecords: (records) => onRecords(records),
+    betweenWindows: savepointHook(hosts, cluster.surroundings(readers), false),
+  });
+  const from = conductor.now;
+  const to = cut?.at ?? recording.end?.at ?? from;
+  const progress = {
+    onProgress: ({ at }: { at: Micros }) => onProgress(Math.min(at, to) - from, to - from),
+  };
+  if (divergesAt !== null) {
+    await replayBefore(conductor, recording, divergesAt, progress);
+    segments = [newSegment()];
+  }
+  const shared = divergesAt === null ? 0 : conductor.records;
+  const dropped = await runTo(conductor, destination, progress);
+  lab.attach(conductor);
+  const handOver: BackgroundReplay['handOver'] = (next) => {
+    const unseen = segments;
+    onRecords = next;
+    segments = [];
+    const begin = unseen[0]?.begin ?? lab.world;
+    return { begin, records: unseen.flatMap(({ records }) => records) };
+  };
+  return { readers, conductor, hosts, dropped, shared, handOver };
+}

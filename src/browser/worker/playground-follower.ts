@@ -1,0 +1,282 @@
+// Mirrors a playground (a shared cluster on a server) by replaying its commands in this thread's cluster and comparing
+// hashes. The user's commands go to the playground, and come back like everybody else's. The connection closes once the
+// local cluster diverges.
+
+import {
+  TAB_MESSAGE_MAX,
+  type FeedSegment,
+  type FeedOrder,
+  type FeedBatch,
+  type FromPlayground,
+  type FromTab,
+  type Upstream,
+} from '../../lab/recording/feed.ts';
+import type { RunAnswer } from '../../lab/verbs/answers.ts';
+import { equalPlain } from '../../base/plain.ts';
+import { lineRefused, type RefusalKind } from '../../lab/verbs/refusals.ts';
+import { t } from '../../language/translate.ts';
+import type { Command } from '../../sim/command.ts';
+import { planOf, RECORDING_FORMAT, type Recording } from '../../sim/recording.ts';
+import type { Done, PlaygroundConnection } from '../protocol/session-types.ts';
+import { pumpMax } from './advance-frame.ts';
+import { Playback } from './playback.ts';
+import type { RunningCluster } from './running-cluster.ts';
+import type { ActiveCluster } from './active-cluster.ts';
+
+/** The subset of WebSocket that is needed. */
+export type FeedSocket = Pick<WebSocket, 'send' | 'close' | 'addEventListener'>;
+
+export interface FollowerOptions {
+  readonly cluster: RunningCluster;
+  readonly connect: () => FeedSocket;
+  /** Replaces the open cluster with this recording at its first instant. */
+  readonly open: (recording: Recording) => Promise<Done>;
+  /** Runs work between the page's calls that open and close clusters. `join` is already called that way. */
+  readonly inTurn: (work: () => Promise<void>) => Promise<void>;
+}
+
+/** While the user views the past, the copy advances at most this many records, so that the page keeps the ones being viewed. */
+const HELD_RECORDS = 20_000;
+/** How long one frame may replay, in milliseconds. */
+const BUDGET_MS = 200;
+
+const INITIAL_STATE: PlaygroundConnection = {
+  link: 'connecting',
+  pd: '127.0.0.1:2379',
+  programs: 0,
+  paused: false,
+  isClosed: false,
+  mayCommand: false,
+  behind: 0,
+  rolledOver: null,
+};
+
+type Answered = Extract<FromPlayground, { type: 'answer' }>;
+
+export class PlaygroundFollower implements Upstream {
+  readonly #options: FollowerOptions;
+  #state = INITIAL_STATE;
+  /** Null once the socket is closed. Messages that it already delivered are still replayed. */
+  #socket: FeedSocket | null = null;
+  #copy: ActiveCluster | null = null;
+  #queue: (FeedSegment | FeedBatch)[] = [];
+  #playback: Playback | null = null;
+  #heldAt: number | null = null;
+  #orders = 0;
+  readonly #answers = new Map<number, (answered: Answered | null) => void>();
+  /** Callbacks waiting for the next message. */
+  readonly #waiting: (() => void)[] = [];
+  #turn: Promise<unknown> = Promise.resolve();
+
+  constructor(options: FollowerOptions) {
+    this.#options = options;
+  }
+
+  /** Connects, and opens the playground's segment. False if there is no playground. */
+  async join(): Promise<boolean> {
+    const wasFollowing = this.#state !== INITIAL_STATE;
+    this.leave('connecting');
+    const socket = this.#options.connect();
+    this.#socket = socket;
+    this.#set({ isClosed: false });
+    socket.addEventListener('open', () => this.#send({ type: 'next' }));
+    socket.addEventListener('message', ({ data }: MessageEvent<string>) => {
+      if (this.#socket === socket) this.#hear(JSON.parse(data) as FromPlayground);
+    });
+    // `close` follows every error.
+    socket.addEventListener('error', () => undefined);
+    socket.addEventListener('close', () => this.#socket === socket && this.#disconnect());
+    while (this.#socket === socket && this.#queue.length === 0) await this.#news();
+    const first = this.#queue.shift();
+    if (first?.type === 'history') await this.#begin(first, null);
+    else this.leave(wasFollowing ? 'ended' : 'absent');
+    return this.#state.link === 'following';
+  }
+
+  /** Whether the local cluster still mirrors the playground's. */
+  get follows(): boolean {
+    this.leaveIfReplaced();
+    return this.#state.link === 'following';
+  }
+
+  leaveIfReplaced(): void {
+    if (this.#copy !== null && this.#copy !== this.#options.cluster.running) this.leave('private');
+  }
+
+  hold(on: boolean): void {
+    this.#heldAt = on ? (this.#copy?.lab.conductor.records ?? 0) : null;
+  }
+
+  /** Replays what has arrived, for about a frame. True if following has just ended. */
+  async frame(): Promise<boolean> {
+    await this.#alone(() => this.#replay(this.#heldAt));
+    return this.#state.link === 'ended' || this.#state.link === 'differs';
+  }
+
+  async more(): Promise<void> {
+    if (this.#queue.length === 0 && this.#socket !== null) await this.#news();
+    await this.#alone(() => this.#replay(null));
+  }
+
+  give(command: Command): Promise<RunAnswer> {
+    return this.order({ type: 'give', command });
+  }
+
+  async step(): Promise<boolean> {
+    return (await this.order({ type: 'step' })).ok;
+  }
+
+  /** Resolves once the copy shows what the playground did. */
+  async order(order: FeedOrder): Promise<RunAnswer> {
+    const copy = this.#copy;
+    const at = copy?.lab.now() ?? 0;
+    const refused = (kind: RefusalKind, reason: string): RunAnswer =>
+      lineRefused({ kind, reason }, at);
+    const message = { type: 'order', id: ++this.#orders, order } as const;
+    if (new Blob([JSON.stringify(message)]).size > TAB_MESSAGE_MAX)
+      return refused(
+        'value-too-large',
+        t('A page can send a playground at most 1 MiB at once. Use a smaller value.'),
+      );
+    const answered = await new Promise<Answered | null>((resolve) => {
+      if (this.#socket === null) return resolve(null);
+      this.#answers.set(message.id, resolve);
+      this.#send(message);
+    });
+    if (answered === null)
+      return refused(
+        'disconnected',
+        t('The connection to the playground ended before it answered.'),
+      );
+    const lacks = (): boolean => copy !== null && copy.lab.conductor.records < answered.records;
+    while (answered.answer.ok && this.follows && this.#copy === copy && lacks()) await this.more();
+    return answered.answer;
+  }
+
+  /** Frames and waiting commands both replay, but never at the same time. */
+  #alone(work: () => Promise<void>): Promise<void> {
+    const turn = this.#turn.then(work);
+    this.#turn = turn.catch(() => undefined);
+    return turn;
+  }
+
+  async #replay(heldAt: number | null): Promise<void> {
+    const { cluster, inTurn } = this.#options;
+    const until = performance.now() + BUDGET_MS;
+    await cluster.outbox.room();
+    while (this.follows && performance.now() < until) {
+      const next = this.#queue[0];
+      const copy = this.#copy;
+      if (next === undefined && this.#socket === null) this.leave('ended');
+      if (next === undefined || copy === null) return;
+      const { conductor } = copy.lab;
+      if (heldAt !== null && (next.type === 'history' || conductor.records > heldAt + HELD_RECORDS))
+        return;
+      if (next.type === 'stretch') await this.#replayStretch(copy, next);
+      else {
+        this.#queue.shift();
+        const rolledOver = {
+          count: (this.#state.rolledOver?.count ?? 0) + 1,
+          skipped: next.skipped,
+        };
+        await inTurn(async () => void (this.follows && (await this.#begin(next, rolledOver))));
+      }
+    }
+  }
+
+  async #replayStretch(copy: ActiveCluster, stretch: FeedBatch): Promise<void> {
+    const { cluster } = this.#options;
+    const { lab, underWay, judging } = copy;
+    const { conductor } = lab;
+    if (this.#playback === null) {
+      // Request the next part now, so that it arrives while this one is being replayed.
+      this.#send({ type: 'next' });
+      this.#playback = new Playback(conductor, stretch, (fitted) => {
+        const isSame = fitted.hash === (stretch.hash ?? fitted.hash);
+        if (!isSame || !fitted.fits || fitted.dropped.length > 0) this.leave('differs');
+        return Promise.resolve();
+      });
+    }
+    const context = { conductor, playback: this.#playback, underWay, judging, goal: null };
+    const isDone = await lab.serve(
+      () => cluster.running === copy && pumpMax(context, () => performance.now()),
+    );
+    if (cluster.running === copy) cluster.outbox.flush(conductor.now);
+    if (!this.follows || this.#copy !== copy) return;
+    if (isDone) {
+      this.#queue.shift();
+      this.#playback = null;
+    }
+    const newest = this.#queue.findLast((each) => each.type === 'stretch') ?? stretch;
+    const behind = Math.max(0, newest.end.at + newest.ahead - conductor.now);
+    this.#set({ behind: Math.floor(behind / 1_000_000) });
+  }
+
+  async #begin(
+    { plan }: FeedSegment,
+    rolledOver: PlaygroundConnection['rolledOver'],
+  ): Promise<void> {
+    const { cluster, open } = this.#options;
+    this.#release();
+    const done = await open({ format: RECORDING_FORMAT, ...planOf(plan), commands: [], end: null });
+    if (!done.ok || cluster.running === null) return this.leave('differs');
+    this.#copy = cluster.running;
+    this.#copy.playback = null;
+    this.#copy.lab.upstream = this;
+    this.#set({ link: 'following', rolledOver });
+  }
+
+  #hear(message: FromPlayground): void {
+    if (message.type === 'status') this.#set({ ...message.status, mayCommand: message.mayCommand });
+    else if (message.type === 'answer') {
+      this.#answers.get(message.id)?.(message);
+      this.#answers.delete(message.id);
+    } else this.#queue.push(message);
+    this.wake();
+  }
+
+  #news(): Promise<void> {
+    return new Promise((heard) => void this.#waiting.push(heard));
+  }
+
+  wake(): void {
+    for (const heard of this.#waiting.splice(0)) heard();
+  }
+
+  #send(message: FromTab): void {
+    this.#socket?.send(JSON.stringify(message));
+  }
+
+  #disconnect(): void {
+    const socket = this.#socket;
+    this.#socket = null;
+    socket?.close();
+    for (const resolve of this.#answers.values()) resolve(null);
+    this.#answers.clear();
+    this.#set({ isClosed: true, programs: 0 });
+    this.wake();
+  }
+
+  /** Turns the copy into an ordinary cluster. */
+  #release(): void {
+    if (this.#copy !== null) this.#copy.lab.upstream = null;
+    this.#copy = null;
+    this.#playback = null;
+    this.#heldAt = null;
+  }
+
+  /** Closes the connection. */
+  leave(link: PlaygroundConnection['link']): void {
+    this.#disconnect();
+    this.#release();
+    this.#queue = [];
+    this.#set({ link, paused: false, behind: 0, rolledOver: null });
+  }
+
+  #set(change: Partial<PlaygroundConnection>): void {
+    const { cluster } = this.#options;
+    this.#state = { ...this.#state, ...change };
+    if (!equalPlain(this.#state, cluster.state.playground))
+      cluster.set({ playground: this.#state });
+  }
+}

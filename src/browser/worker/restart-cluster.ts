@@ -1,0 +1,139 @@
+// Starts a stored cluster from its databases after a reload, or after a switch to or from Traffic. (determinism.md#reloads)
+//
+// A switch closes the cluster too, but the page remembers its commands, clock and hash. If the databases still agree
+// with them when it is opened again, the cluster is replayed without a power cut.
+
+import { assert } from '../../base/assert.ts';
+import { equalPlain } from '../../base/plain.ts';
+import { clusterAfter } from '../../sim/cluster-after.ts';
+import type { ClusterConfig } from '../../sim/cluster-config.ts';
+import { Conductor, type ConductorOptions } from '../../sim/conductor.ts';
+import type { Hosts } from '../../sim/host.ts';
+import { compareKeys } from '../../sim/input-key.ts';
+import { memoryHosts } from '../../sim/memory-hosts.ts';
+import type { Recording, TimedCommand } from '../../sim/recording.ts';
+import { replayOn } from '../../sim/replay.ts';
+import { nodesOfCluster } from '../../sim/simulation.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import type { Checkpoint, JournalReaders } from '../storage/checkpoints.ts';
+import type { StoredCluster } from '../storage/cluster-list.ts';
+import { cutPoint, findDisks, type FoundDisk } from '../storage/disks.ts';
+import { disksByName } from '../storage/fill-disks.ts';
+import type { Locks } from '../storage/locks.ts';
+import { lostDisksOf, repairDisks, expendableStores } from '../storage/lost-disks.ts';
+import type { StoredClock, StoredSession } from '../storage/session-db.ts';
+import {
+  live,
+  savepointHook,
+  starting,
+  type LiveCluster,
+  type ClusterEnv,
+} from './live-cluster.ts';
+
+/** Reads a stored cluster's disks, once no terminating worker holds them. */
+export function disksOf(
+  home: StoredCluster,
+  stored: StoredSession,
+  locks: Locks,
+): Promise<FoundDisk[]> {
+  const { id, generation } = home.entry;
+  const nodes = nodesOfCluster(clusterNow(stored));
+  return findDisks({ cluster: id, generation, locks }, nodes, stored.commands);
+}
+
+/** The cluster's configuration at the end of its recording, including added nodes and changed settings. */
+export function clusterNow({ head, commands }: StoredSession): ClusterConfig {
+  return clusterAfter(head.recording.cluster, commands);
+}
+
+/** The position at which this page left a cluster that will resume without a power cut. */
+export interface ParkedPosition {
+  readonly commands: readonly TimedCommand[];
+  readonly stand: StoredClock;
+  readonly hash: string;
+}
+
+/** False if a disk is lost or another tab has run the cluster. The stored clock may lag, because its writes are not awaited. */
+export function isUnchangedSinceParked(
+  { stored, disks }: Omit<ReloadState, 'checkpoint'>,
+  left: ParkedPosition,
+): boolean {
+  const found = cutPoint(stored.clock, disks);
+  const { at, until } = cutPoint(left.stand, []);
+  const hasMoved = found.at > at || compareKeys(found.until, until) > 0;
+  return !hasMoved && lostDisksOf(disks).length === 0 && equalPlain(stored.commands, left.commands);
+}
+
+/** The stored state that a reload starts from. */
+export interface ReloadState {
+  readonly stored: StoredSession;
+  readonly disks: readonly FoundDisk[];
+  /** If null, the recording is replayed from the beginning. */
+  readonly checkpoint: Checkpoint | null;
+  /** If set, the replay ends at this position, and the nodes keep their in-memory state from the replay. */
+  readonly left?: ParkedPosition;
+}
+
+/**
+ * After a reload, replays the recording in memory from the checkpoint to the cut, records the cut, and starts the nodes
+ * from their databases. Throws DisksDiffer, or what `replay` throws, if the databases and the history disagree.
+ */
+export async function restartCluster(
+  home: StoredCluster,
+  { stored, disks, checkpoint, left }: ReloadState,
+  environment: ClusterEnv,
+): Promise<LiveCluster> {
+  const parts = live(home, environment, stored.commands, checkpoint?.records);
+  const { until, at, kept } = cutPoint(left?.stand ?? stored.clock, disks);
+  const recording: Recording = { ...stored.head.recording, commands: stored.commands, end: null };
+  const memory = memoryHosts({ images: checkpoint?.disks ?? recording.base ?? [] });
+  if (checkpoint === null && recording.base !== undefined) environment.onBase(recording.base);
+  return starting(parts, async () => {
+    let saving: ReturnType<typeof savepointHook> | null = null;
+    const betweenWindows = (conductor: Conductor) =>
+      (saving ?? parts.options.betweenWindows)(conductor);
+    const options = { ...recording, ...parts.options, hosts: memory, betweenWindows };
+    const conductor = await (checkpoint === null
+      ? Conductor.start(options)
+      : resume(checkpoint, { recording, options, followers: environment.followers }));
+    const from = conductor.now;
+    if (checkpoint !== null) environment.savepoints.add(from, checkpoint);
+    saving = savepointHook(memory, environment);
+    const onProgress = (done: { at: Micros }): Promise<void> =>
+      environment.onProgress('own', Math.min(done.at, at) - from, at - from);
+    await replayOn(conductor, recording, { until, onProgress });
+    saving = null;
+    conductor.moveTo(at);
+    parts.goOn(conductor.recording().commands);
+    const destroyed = lostDisksOf(disks).length > 0 ? expendableStores(disks, memory.images()) : [];
+    for (const node of destroyed) await conductor.give({ type: 'destroy', node });
+    const swap = async (): Promise<Hosts> => {
+      const images = memory.images();
+      const restored = await repairDisks(disks, images, checkpoint === null && left === undefined);
+      parts.knowDisks(disksByName(home, conductor, images));
+      environment.onMended({ destroyed, restored });
+      return parts.hosts;
+    };
+    if (left !== undefined) {
+      assert(conductor.hash() === left.hash, 'a replay gives the same journal');
+      const onDisks = { ...recording, ...parts.options, hosts: await swap() };
+      return Conductor.load(onDisks, await conductor.save(), conductor.commands);
+    }
+    const result = await conductor.give({ type: 'power-cut', kept }, { swap });
+    assert(result.ok, 'a power cut is never refused');
+    return conductor;
+  });
+}
+
+/** Restores the conductor and the journal readers from a checkpoint. */
+function resume(
+  { conductor, commands, followers: known }: Checkpoint,
+  of: {
+    readonly recording: Recording;
+    readonly options: ConductorOptions;
+    readonly followers: JournalReaders;
+  },
+): Promise<Conductor> {
+  of.followers.load(known);
+  return Conductor.load(of.options, conductor, of.recording.commands.slice(0, commands));
+}

@@ -1,0 +1,107 @@
+// Stores a cluster's saved histories in IndexedDB. Each stays until the user deletes it or the cluster. Its text is a
+// recording, the commands that it adds to another history, or a dump of its databases if they cannot be read.
+
+import {
+  memoryStorage,
+  numberedRows,
+  recordingOn,
+  removeFrom,
+  type StoredHistory,
+  type NumberedHistory,
+  type HistoryStorage,
+  type WithStorage,
+} from '../../lab/histories/history-storage.ts';
+import { historyIsLive } from '../../lab/histories/history.ts';
+import { refuse, writeRecording, type Read } from '../../lab/recording/recording-format.ts';
+import { t } from '../../language/translate.ts';
+import type { ClusterEntry } from '../storage/cluster-list.ts';
+import { openWithFormat } from '../protocol/open-database.ts';
+
+/** Texts have a store of their own, so that listing does not read them. */
+const STORES = ['histories', 'texts'] as const;
+
+export const historyDbName = (cluster: string): string => `loom/${cluster}/kept`;
+
+export const storedHistories =
+  (cluster: string): WithStorage =>
+  async (mode, work) => {
+    const database = await openWithFormat(historyDbName(cluster), STORES, mode === 'write');
+    if (database === null) return memoryStorage()(mode, work);
+    const change = database.transaction(STORES, mode === 'write' ? 'readwrite' : 'readonly');
+    const rows = change.objectStore('histories');
+    const texts = change.objectStore('texts');
+    const shelf: HistoryStorage = {
+      rows: () => rows.getAll() as Promise<StoredHistory[]>,
+      async text(key) {
+        const text: unknown = await texts.get(key);
+        return typeof text === 'string' ? text : null;
+      },
+      async put(row, text) {
+        await Promise.all([rows.put?.(row, row.key), text && texts.put?.(text, row.key)]);
+      },
+      async delete(key) {
+        await Promise.all([rows.delete?.(key), texts.delete?.(key)]);
+      },
+    };
+    const working = work(shelf).catch((error: unknown) => {
+      // Half of a change must not be committed. A transaction that failed by itself has already ended.
+      if (change.error === null) change.abort();
+      throw error;
+    });
+    const [result] = await Promise.all([working, change.done]).finally(() => database.close());
+    return result;
+  };
+
+/** For a page that stores nothing. Such a page has one cluster at a time. */
+export function memoryHistoryStores(): (cluster: string) => WithStorage {
+  const stores = new Map<string, WithStorage>();
+  return (cluster) => {
+    const shelf = stores.get(cluster) ?? memoryStorage();
+    stores.set(cluster, shelf);
+    // Keep the previous cluster's histories too, because it is reopened if this one fails to open.
+    for (const old of [...stores.keys()].slice(0, -2)) stores.delete(old);
+    return shelf;
+  };
+}
+
+/** A damaged database counts as empty, so that it never prevents a cluster from opening. */
+export const savedHistoryRows = (shelf: WithStorage): Promise<NumberedHistory[]> =>
+  shelf('read', numberedRows).catch(() => []);
+
+/** Moves the history in generation `from` to generation `to`, or to no generation if `to` is null. */
+export const reassignGeneration = (
+  shelf: WithStorage,
+  from: number,
+  to: number | null,
+): Promise<void> =>
+  shelf('write', async (open) => {
+    for (const { generation, ...row } of await numberedRows(open))
+      if (generation === from) await open.put(to === null ? row : { ...row, generation: to });
+  });
+
+/** A history as the text of a file: its whole recording, or a dump if it is unreadable. */
+export const historyText = (
+  shelf: WithStorage,
+  key: string,
+): Promise<Read<{ readonly text: string }>> =>
+  shelf('read', async (open) => {
+    const row = (await open.rows()).find((each) => each.key === key);
+    const text = await open.text(key);
+    if (row === undefined || text === null)
+      return refuse(t('This history is gone.'), 'no-such-history');
+    const read = row.kind === 'earlier' ? await recordingOn(open, key) : null;
+    return { ok: true, text: read?.ok === true ? writeRecording(read.recording, row.hash) : text };
+  });
+
+/** Deletes a history, unless the cluster runs it or is about to. */
+export const removeSavedHistory = (
+  shelf: WithStorage,
+  key: string,
+  { generation, last }: ClusterEntry,
+): Promise<Read<unknown>> =>
+  shelf('write', async (open) => {
+    const its = (await open.rows()).find((row) => row.key === key)?.generation;
+    if (its === generation || its === last + 1) return historyIsLive();
+    await removeFrom(open, key);
+    return { ok: true };
+  });

@@ -1,0 +1,37 @@
+// Parses `loom grade --give FILE=STUDENT`, which assigns a hand-in to a student, as a teacher can below the page's
+// gradebook.
+
+import { handInKey, type Decisions } from '../grading/attribution.ts';
+import { locationWords } from '../grading/files/location.ts';
+import type { Gradebook } from '../grading/gradebook.ts';
+import { ExitError } from './exit-error.ts';
+
+export const GIVE_ADVICE =
+  "To say whose a hand-in is, add --give 'FILE=STUDENT', with the student’s email address, ID or name in the table.";
+
+/** `book` is the gradebook before any decision. */
+export function parseGiveOptions(
+  given: readonly string[],
+  { outcomes, roster }: Gradebook,
+): Decisions {
+  const decisions = new Map<string, string>();
+  for (const text of given) {
+    const [, file = '', student = ''] = /^(.*\S)\s*=\s*(\S.*)$/.exec(text) ?? [];
+    if (file === '') throw new ExitError(2, `--give ${text} is incomplete. ${GIVE_ADVICE}`);
+    const meant = outcomes.filter(
+      ({ entry }) => locationWords(entry).normalize() === file.normalize(),
+    );
+    if (meant.length === 0)
+      throw new ExitError(
+        2,
+        `--give: There is no hand-in ${file}. Write it as the column \`file\` does.`,
+      );
+    if (roster.named(student) === null)
+      throw new ExitError(
+        2,
+        `--give: There is no student ${student}. Use an email address or ID from the roster, or a name from the table.`,
+      );
+    for (const { entry } of meant) decisions.set(handInKey(entry), student);
+  }
+  return decisions;
+}

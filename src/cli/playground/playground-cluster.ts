@@ -1,0 +1,379 @@
+// The playground's cluster. It runs at the speed of the wall clock, turns the programs' requests into commands, and
+// rolls over into a new segment before its recording grows large.
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { ClusterLab } from '../../lab/lab.ts';
+import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
+import { linkKey } from '../../projections/state/world.ts';
+import type { Command } from '../../sim/command.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import type { ClusterStart } from '../../sim/recording.ts';
+import {
+  OUTSIDE_TIMEOUT,
+  type OutsideAnswer,
+  type OutsideRequest,
+} from '../../tikv/client/outside.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+import { NO_SIZE, sizeOf, sumOfSizes } from './command-size.ts';
+import {
+  getReady,
+  nextSegment,
+  startSegment,
+  type PlaygroundSegment,
+  type OnRecords,
+} from './segment.ts';
+import { LargeCommit } from './large-commit.ts';
+import {
+  LAG_MS_MAX,
+  LAG_MS_REPORTED,
+  SEGMENT_BYTES_MAX,
+  SEGMENT_CHARACTERS_MAX,
+  SEGMENT_RECORDS_MAX,
+  SEGMENT_STRETCH_MAX,
+} from './limits.ts';
+import { OutdatedRoutes, routeOf } from './outdated-routes.ts';
+import { isLarge, RequestQueue, type QueuedRequest } from './request-queue.ts';
+import { reserveRequest, TimestampReserve, timestampsAsked } from './timestamp-reserve.ts';
+import { advanceOneTurn, BREAK_MS, nextTurn } from './turns.ts';
+import { WallClock } from './wall-clock.ts';
+
+/** The client that represents all programs. `c1` is reserved for Loom's console. */
+export const PROGRAM: NodeId = 'c2';
+
+export const outsideCommand = ({ to, rpc, message }: OutsideRequest): Command => ({
+  type: 'outside',
+  client: PROGRAM,
+  to,
+  rpc,
+  message,
+});
+
+/** The connection counts as broken, so the request may or may not have taken effect. */
+export class Unavailable extends Error {}
+
+/** Whether the program is still waiting for its response. */
+export interface CallerStatus {
+  readonly cancelled: boolean;
+}
+
+export interface PlaygroundClusterOptions {
+  /** Receives each segment's records, after the lab has processed them. */
+  readonly onRecords: OnRecords;
+  /** A segment is complete. The next record is the first of the next one. */
+  readonly onSegmentEnd: (lab: ClusterLab) => Promise<void> | void;
+  /** The cluster has fallen this far behind the wall clock. Null means that it has caught up. */
+  readonly onLag?: (lag: Micros | null) => void;
+  /** Called after each advance of time, while the cluster is stopped. */
+  readonly onTick: () => Promise<void> | void;
+  /** The size of a segment's commands, in bytes, at which it ends. */
+  readonly segmentSize?: number;
+}
+
+type Outcome = OutsideAnswer | 'unreachable' | 'timed-out';
+
+interface PendingRequest extends QueuedRequest {
+  readonly caller: CallerStatus;
+  readonly end: (outcome: Outcome) => void;
+}
+
+/** How often time moves while no request is under way. */
+const IDLE_TICK_MS = 100;
+/**
+ * Each round catches up with the wall clock before the stores get more requests, so overload delays requests rather than
+ * time. A cluster that is far behind ends its round after this long.
+ */
+const ROUND_MAX: Micros = 1_000_000;
+const CAUGHT_UP: Micros = 100_000;
+/** Before a rollover, requests in flight get this long to finish. */
+const DRAIN: Micros = 100_000;
+const RETRY_MS = 100;
+
+export class PlaygroundCluster {
+  readonly #options: PlaygroundClusterOptions;
+  #segment!: PlaygroundSegment;
+  #clock!: WallClock;
+  /** Requests that are not commands yet. */
+  readonly #queue = new RequestQueue<PendingRequest>();
+  /** The requests in flight, by operation number. */
+  readonly #open = new Map<number, PendingRequest>();
+  /** The request whose command is being issued. Its number arrives with the record. */
+  #giving: PendingRequest | null = null;
+  /** The total size of this segment's requests. */
+  #size = NO_SIZE;
+  /** Null between two rounds. */
+  #roundEnd: Micros | null = null;
+  #isLagging = false;
+  readonly #outdated = new OutdatedRoutes();
+  readonly #largeCommit = new LargeCommit();
+  #hasAskedTimestamps = false;
+  #reserve: TimestampReserve | null = null;
+  #timer: NodeJS.Timeout | undefined;
+  #state: 'idle' | 'soon' | 'ticking' | 'closed' = 'idle';
+  #isPaused = false;
+  #turn: Promise<unknown> = Promise.resolve();
+
+  private constructor(options: PlaygroundClusterOptions) {
+    this.#options = options;
+  }
+
+  /** Time is stopped until the first `wake`, and then catches up with the wall clock. */
+  static async start(
+    plan: ClusterStart,
+    options: PlaygroundClusterOptions,
+  ): Promise<PlaygroundCluster> {
+    const live = new PlaygroundCluster(options);
+    live.#segment = await startSegment(plan, live.#take);
+    await getReady(live.#segment);
+    live.#clock = new WallClock((Date.now() - (plan.cluster.program?.origin ?? 0)) * 1000);
+    return live;
+  }
+
+  get lab(): ClusterLab {
+    return this.#segment.lab;
+  }
+
+  get now(): Micros {
+    return this.lab.conductor.now;
+  }
+
+  get isPaused(): boolean {
+    return this.#isPaused;
+  }
+
+  setPaused(paused: boolean): void {
+    if (this.#isPaused && !paused) this.#clock = new WallClock(this.now);
+    this.#isPaused = paused;
+    this.wake();
+  }
+
+  /** Does work with the current lab, never with one whose segment has ended. */
+  async inTurn<T>(work: (lab: ClusterLab) => Promise<T>): Promise<T> {
+    const turn = this.#turn.then(() => work(this.lab));
+    this.#turn = turn.catch(() => undefined);
+    return turn;
+  }
+
+  /** Stops time for good. */
+  async close(): Promise<void> {
+    this.#state = 'closed';
+    clearTimeout(this.#timer);
+    await this.#turn;
+  }
+
+  // ---- requests --------------------------------------------------------------------------------------------
+
+  /**
+   * Sends a request across the simulated network. Like TCP, it silently resends what could not be delivered. @throws
+   * Unavailable if no answer comes.
+   */
+  async ask(request: OutsideRequest, caller: CallerStatus): Promise<OutsideAnswer> {
+    const since = this.now;
+    const size = sizeOf(outsideCommand(request));
+    this.#hasAskedTimestamps ||= timestampsAsked(request) > 0;
+    for (;;) {
+      const outcome = await new Promise<Outcome>((end) => {
+        this.#enqueue({ request, size, caller, end });
+        this.wake();
+      });
+      if (typeof outcome !== 'string') return outcome;
+      if (outcome === 'timed-out') throw silent(request.to);
+      await sleep(RETRY_MS, null, { ref: false });
+      await this.reach(request.to, caller, since);
+    }
+  }
+
+  /**
+   * Waits until a call could get to the node and back. Background calls use this in place of a command, so that they do
+   * not fill the recording.
+   * @throws Unavailable if that takes too long.
+   */
+  async reach(node: NodeId, caller: CallerStatus, since = this.now): Promise<void> {
+    while (!this.isReachable(node)) {
+      if (caller.cancelled || this.now - since >= OUTSIDE_TIMEOUT) throw silent(node);
+      await sleep(RETRY_MS, null, { ref: false });
+    }
+  }
+
+  /** Whether a call could get to the node and back now. */
+  isReachable(node: NodeId): boolean {
+    const { nodes, links } = this.lab.world;
+    const isOpen = (from: NodeId, to: NodeId): boolean =>
+      nodes[from]?.status === 'up' && links[linkKey(from, to)]?.cut !== true;
+    return isOpen(PROGRAM, node) && isOpen(node, PROGRAM);
+  }
+
+  readonly #take = (records: readonly JournalRecord[]): void => {
+    for (const { event } of records) {
+      if (event.type === 'client/outside-sent' && this.#giving !== null)
+        this.#open.set(event.op, this.#giving);
+      else if (event.type === 'client/outside-answered') this.#end(event.op, event.answer);
+      else if (event.type === 'client/outside-unanswered') this.#end(event.op, event.why);
+      else if (event.type === 'node/killed' && event.node === PROGRAM)
+        for (const op of this.#open.keys()) this.#end(op, 'timed-out');
+    }
+    this.#options.onRecords(records);
+  };
+
+  #end(op: number, outcome: Outcome): void {
+    const pending = this.#open.get(op);
+    if (pending === undefined) return;
+    this.#open.delete(op);
+    pending.end(outcome);
+    if (typeof outcome === 'string' || !this.#outdated.note(pending.request, outcome)) return;
+    const route = routeOf(pending.request);
+    for (const other of this.#queue.takeLarge(({ request }) => routeOf(request) === route))
+      other.end(outcome);
+  }
+
+  #enqueue(pending: PendingRequest): void {
+    const answer = this.#knownAnswer(pending);
+    if (answer === null) this.#queue.add(pending);
+    else pending.end(answer);
+  }
+
+  #knownAnswer(pending: PendingRequest): OutsideAnswer | null {
+    const { request } = pending;
+    if (!isLarge(pending)) return this.#reserve?.answer(request) ?? null;
+    return this.isReachable(request.to) ? this.#outdated.answer(request) : null;
+  }
+
+  async #give(requests: readonly PendingRequest[]): Promise<void> {
+    for (const pending of requests) {
+      if (pending.caller.cancelled) {
+        pending.end('timed-out');
+        continue;
+      }
+      this.#largeCommit.note(pending, this.now);
+      this.#giving = pending;
+      const result = await this.lab.conductor.give(outsideCommand(pending.request));
+      this.#giving = null;
+      if (result.ok) this.#size = sumOfSizes(this.#size, pending.size);
+      else pending.end('unreachable');
+    }
+  }
+
+  // ---- time ------------------------------------------------------------------------------------------------
+
+  /** Schedules a tick immediately, without waiting for the timer. */
+  wake(): void {
+    if (this.#state !== 'idle') return;
+    clearTimeout(this.#timer);
+    this.#state = 'soon';
+    setImmediate(() => void this.#tick());
+  }
+
+  async #tick(): Promise<void> {
+    if (this.#state === 'closed') return;
+    this.#state = 'ticking';
+    const isBehind = await this.inTurn(async (lab) => {
+      const behind = !this.#isPaused && (await lab.serve(() => this.#takeTurn()));
+      await this.#options.onTick();
+      return behind;
+    });
+    if (this.#state !== 'ticking') return;
+    this.#state = 'idle';
+    this.#timer = setTimeout(() => void this.#tick(), isBehind ? BREAK_MS : this.#restMs());
+  }
+
+  #restMs(): number {
+    if (this.#isPaused) return IDLE_TICK_MS;
+    if (!this.#queue.isEmpty) return BREAK_MS;
+    const next = this.#open.size === 0 ? null : this.lab.conductor.nextAt();
+    return next === null
+      ? IDLE_TICK_MS
+      : Math.min(IDLE_TICK_MS, Math.ceil((next - this.now) / 1000));
+  }
+
+  /** Returns whether the cluster is still behind the wall clock. */
+  async #takeTurn(): Promise<boolean> {
+    const due = this.#clock.due(this.now);
+    this.#reportLag(due - this.now);
+    const isTooLate = due - this.now > 1000 * LAG_MS_MAX;
+    if (isTooLate || this.#isFull()) {
+      await this.#rollOver(isTooLate ? due : 0);
+      return true;
+    }
+    if (this.#roundEnd !== null) await this.#give(this.#queue.takeForPd());
+    this.#roundEnd ??= Math.min(due, this.now + ROUND_MAX);
+    const hasEnded = await advanceOneTurn(this.lab.conductor, this.#roundEnd);
+    await this.#give(this.#queue.takeForPd());
+    if (!hasEnded) return true;
+    this.#roundEnd = null;
+    const nextEnd = Math.min(this.#clock.read(), this.now + ROUND_MAX);
+    await this.#give(this.#queue.takeForStores(this.now, nextEnd));
+    return this.now < due;
+  }
+
+  #reportLag(lag: Micros): void {
+    const isLagging = lag > (this.#isLagging ? CAUGHT_UP : 1000 * LAG_MS_REPORTED);
+    if (isLagging !== this.#isLagging) this.#options.onLag?.(isLagging ? lag : null);
+    this.#isLagging = isLagging;
+  }
+
+  // ---- rollovers -------------------------------------------------------------------------------------------
+
+  /** A rollover copies the disks, so a cluster with much data gets longer segments. */
+  #isFull(): boolean {
+    if (this.#size.characters >= SEGMENT_CHARACTERS_MAX) return true;
+    const { conductor, world } = this.lab;
+    const stored = Math.max(0, ...Object.values(world.pd.stats).map((each) => each.usedBytes));
+    const size = this.#options.segmentSize ?? Math.max(SEGMENT_BYTES_MAX, stored / 2);
+    const share = Math.max(this.#size.bytes / size, conductor.records / SEGMENT_RECORDS_MAX);
+    return share >= (this.#largeCommit.isUnderWay(this.now) ? SEGMENT_STRETCH_MAX : 1);
+  }
+
+  async #rollOver(notBefore: Micros): Promise<void> {
+    await this.#drain();
+    this.#reserve = await this.#reserveTimestamps();
+    // A round of resolved-ts may have taken a later timestamp just then.
+    this.#reserve ??= await this.#reserveTimestamps();
+    for (const pending of this.#queue.takeForPd()) this.#enqueue(pending);
+    const left = [...this.#open.values()];
+    this.#open.clear();
+    await this.#options.onSegmentEnd(this.lab);
+    const handover = { begins: Math.max(this.now, notBefore), firstReserved: this.#reserve?.first };
+    this.#segment = await nextSegment(this.#segment, this.#take, handover);
+    this.#reserve = null;
+    this.#roundEnd = null;
+    this.#size = NO_SIZE;
+    for (const pending of left) {
+      if (waitsForLock(pending)) this.#queue.add(pending);
+      // Only a fault keeps a request this long, and it might have been lost to that fault anyway.
+      else pending.end('timed-out');
+    }
+  }
+
+  /** Lets in-flight requests finish, except those waiting for a lock, which may depend on a request that is held back here. */
+  async #drain(): Promise<void> {
+    const isDrained = (): boolean => [...this.#open.values()].every(waitsForLock);
+    const end = this.now + DRAIN;
+    while (!isDrained() && !(await advanceOneTurn(this.lab.conductor, end, isDrained))) {
+      await nextTurn();
+      if (this.now < end - DRAIN / 2) await this.#give(this.#queue.takeForPd());
+    }
+  }
+
+  /** Null if no program needs any, or if PD did not issue them as its last ones. */
+  async #reserveTimestamps(): Promise<TimestampReserve | null> {
+    const { conductor, world } = this.lab;
+    const pd = pdLeader(world);
+    if (pd === null || !this.#hasAskedTimestamps) return null;
+    const outcomes: Outcome[] = [];
+    const end = (outcome: Outcome): void => void outcomes.push(outcome);
+    await this.#give([
+      { request: reserveRequest(pd), size: NO_SIZE, caller: { cancelled: false }, end },
+    ]);
+    await conductor.advance(this.now + DRAIN, () => outcomes.length > 0, 'window');
+    const [outcome] = outcomes;
+    if (typeof outcome !== 'object' || outcome.type !== 'pd-response') return null;
+    const { answer } = outcome;
+    const isLast = answer.type === 'tso' && answer.timestamp === world.pd.timestamp;
+    return isLast ? new TimestampReserve(pd, answer.timestamp) : null;
+  }
+}
+
+const waitsForLock = ({ request: { message } }: PendingRequest): boolean =>
+  message.type === 'txn-request' && message.request.type === 'acquire-pessimistic-lock';
+
+const silent = (node: NodeId): Unavailable =>
+  new Unavailable(`${node.toUpperCase()} did not answer.`);

@@ -1,0 +1,23 @@
+// The interface through which the page's server and the console inspect and control a running playground.
+
+import type { ClusterLab } from '../../lab/lab.ts';
+import type { FeedStatus as TabStatus } from '../../lab/recording/feed.ts';
+import type { RunAnswer } from '../../lab/verbs/answers.ts';
+import type { Command } from '../../sim/command.ts';
+
+export interface PlaygroundStatus extends TabStatus {
+  /** The offset of a program's timestamps from Loom's, as a decimal string. */
+  readonly tsShift: string;
+}
+
+export interface PlaygroundControl {
+  /**
+   * The lab of the current segment. After a rollover it is another object, whose recording begins with the disks. Read its
+   * conductor inside `serve`.
+   */
+  readonly lab: ClusterLab;
+  give(command: Command): Promise<RunAnswer>;
+  run(line: string): Promise<RunAnswer>;
+  setPaused(paused: boolean): void;
+  status(): PlaygroundStatus;
+}

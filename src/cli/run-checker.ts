@@ -1,0 +1,75 @@
+// Checks a command-line run: whether the journal satisfies the invariants, and whether the clients' operations are
+// linearizable.
+
+import type { Steps } from '../base/steps.ts';
+import type { ClusterConfig } from '../sim/cluster-config.ts';
+import { isCheckedIn } from '../sim/judges/bank.ts';
+import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
+import { OperationHistory, operationHistoryText } from '../sim/judges/operation-history.ts';
+import { checkLinearizableInSteps } from '../sim/judges/linearizable.ts';
+import type { JournalRecord } from '../sim/record.ts';
+import { clock, plural } from '../projections/state/format.ts';
+
+const OWN_FAULT =
+  'Your program can be the cause. As in TiKV, stores trust a client to follow the transaction protocol. See “When a program fails a safety check” in the manual’s page on the playground.';
+
+/** Checks one journal, record by record. */
+export class RunChecker {
+  readonly #bench = new InvariantMonitor();
+  readonly #operationHistory = new OperationHistory();
+  #hasOutsideTransactions = false;
+  #cluster: Pick<ClusterConfig, 'accounts'> = {};
+
+  take(records: readonly JournalRecord[]): void {
+    for (const { event } of records)
+      if (event.type === 'world/started') this.#cluster = event.cluster;
+    this.#bench.observe(records);
+    this.#operationHistory.observe(records);
+    this.#hasOutsideTransactions ||= records.some(
+      ({ event }) => event.type === 'client/outside-sent' && event.message.type === 'txn-request',
+    );
+  }
+
+  /** The operation history as a file: see README.md. */
+  operationHistory(): string {
+    return operationHistoryText(this.#operationHistory.entries());
+  }
+
+  /**
+   * Returns the report's lines, and `broken` if a guarantee was violated. `fromEmpty` is false if the cluster started
+   * with data on its disks.
+   */
+  *words(
+    fromEmpty: boolean,
+  ): Steps<{ readonly lines: readonly string[]; readonly broken: boolean }> {
+    const verdicts = this.#bench.verdicts().filter((each) => isCheckedIn(this.#cluster, each));
+    const lines: string[] = [];
+    for (const { id, name, violation } of verdicts) {
+      if (violation === undefined) continue;
+      const { at, record, text, witnesses } = violation;
+      const shown = witnesses.map(({ node, n }) => `${node}#${n}`).join(', ');
+      lines.push(`${id} ${name} was broken at ${clock(at)}, record ${record}: ${text}`);
+      lines.push(`  seen in ${shown}`);
+    }
+    const isAboutTransactions = verdicts.some(
+      ({ id, holds }) => !holds && /^inv:(?:M|safe-ts)/.test(id),
+    );
+    if (isAboutTransactions && this.#hasOutsideTransactions) lines.push(OWN_FAULT);
+    const holding = verdicts.filter((verdict) => verdict.holds).length;
+    lines.push(`rules ${holding} of ${verdicts.length} hold`);
+    const entries = this.#operationHistory.entries();
+    const order = yield* checkLinearizableInSteps(entries, { fromEmpty });
+    const operations = plural(entries.length, 'operation');
+    // Transactions have a different kind of operation history, which is not checked here.
+    if (entries.length === 0)
+      lines.push('history no raw reads or writes, so there is nothing to check');
+    else if (order.verdict === 'violated') lines.push(`history ${operations}: ${order.text}`);
+    else if (order.verdict === 'undecided')
+      lines.push(
+        `history ${operations}: undecided, because there are too many possible orders to try`,
+      );
+    else lines.push(`history ${operations}: linearizable`);
+    const broken = holding < verdicts.length || order.verdict === 'violated';
+    return { lines, broken };
+  }
+}

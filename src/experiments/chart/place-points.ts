@@ -1,0 +1,45 @@
+// Positions each point of an experiment within its column of the chart.
+
+import type { Axes } from './axes.ts';
+import type { ChartColumn } from './columns.ts';
+import { isContinuous } from './labels.ts';
+import { MARKER_RADIUS } from './series-styles.ts';
+import type { ChartPoint } from './marks.ts';
+import type { PlotData, PlottedPoint } from './plot-data.ts';
+
+export type ColumnSlot = Pick<ChartColumn, 'x' | 'room'>;
+
+/** Series drawn as lines share their column, so that their `x` stays accurate. Other series are placed side by side. */
+export interface PlacedPoint extends PlottedPoint, ColumnSlot {
+  /** The part of the column that belongs to this point alone. */
+  readonly lane: ColumnSlot;
+  /** The position of the median's or share's marker. Markers that would overlap are moved apart. */
+  readonly marker: ChartPoint | null;
+}
+
+/** Returns the points from left to right. */
+export function placePoints(plotted: PlotData, { columns, value }: Axes): PlacedPoint[] {
+  const sharesColumn = isContinuous(plotted);
+  const heightOf = ({ summary }: PlottedPoint): number | null =>
+    summary.estimate && value.y(summary.estimate.value);
+  return columns.flatMap((column) => {
+    const points = plotted.points.filter((point) => point.column === column.index);
+    const width = column.room / points.length;
+    const among = (all: readonly PlottedPoint[], point: PlottedPoint, step: number): number =>
+      column.x + (all.indexOf(point) - (all.length - 1) / 2) * step;
+    return points.map((point) => {
+      const lane = {
+        x: among(points, point, width),
+        room: points.length > 1 ? width * 0.85 : width,
+      };
+      const { x, room } = sharesColumn ? column : lane;
+      const y = heightOf(point);
+      if (y === null) return { ...point, x, room, lane, marker: null };
+      const close = points.filter(
+        (other) => Math.abs((heightOf(other) ?? Infinity) - y) < MARKER_RADIUS,
+      );
+      const aside = among(close, point, Math.min(width, 2 * MARKER_RADIUS));
+      return { ...point, x, room, lane, marker: { x: sharesColumn ? aside : x, y } };
+    });
+  });
+}

@@ -1,0 +1,102 @@
+// Selects and summarizes the data that an experiment's chart shows, independent of the chart's size.
+
+import { group, range } from 'd3';
+import { must } from '../../base/assert.ts';
+import type {
+  Experiment,
+  CurveGuess,
+  Measure,
+  SweepPoint,
+  ExperimentRun,
+  Theory,
+} from '../experiment.ts';
+import { summarize, type PointSummary } from '../results.ts';
+import { givenEnds, axisSpanOf, type AxisEnds, type AxisSpan } from './value-axis.ts';
+
+export interface ChartView {
+  /** An index into the experiment's measures. */
+  readonly measure: number;
+  /** The only series to show, or null for all. */
+  readonly series: number | null;
+  readonly guess: CurveGuess | null;
+  /** The range of the first measure's axis while the learner was guessing. */
+  readonly ends: AxisEnds | null;
+}
+
+export interface PlottedPoint extends SweepPoint {
+  /** An index into the experiment's points. */
+  readonly index: number;
+  readonly summary: PointSummary;
+  /** Sorted by value, with the runs that have none first. */
+  readonly runs: readonly ExperimentRun[];
+}
+
+export interface PlotData {
+  readonly experiment: Experiment;
+  readonly measure: Measure;
+  readonly series: readonly number[];
+  readonly points: readonly PlottedPoint[];
+  readonly theories: readonly Theory[];
+  readonly guess: CurveGuess | null;
+  readonly span: AxisSpan;
+  readonly valueOf: (run: ExperimentRun) => number | null;
+  /** A point has at most this many dots. */
+  readonly dotsEach: number;
+}
+
+export const DEFAULT_CHART_VIEW: ChartView = { measure: 0, series: null, guess: null, ends: null };
+
+/** More dots than this would only overlap and slow the page down. */
+const DOTS_MAX = 8000;
+const COLUMN_DOTS_MAX = 1200;
+
+export function plotDataOf(
+  experiment: Experiment,
+  runs: readonly ExperimentRun[],
+  view: ChartView,
+): PlotData {
+  const measure = must(experiment.measures[view.measure], 'a measure of the experiment');
+  const valueOf = (run: ExperimentRun): number | null =>
+    run.ok ? (run.values[view.measure] ?? null) : null;
+  const byValue = (a: ExperimentRun, b: ExperimentRun): number =>
+    (valueOf(a) ?? -Infinity) - (valueOf(b) ?? -Infinity) || a.seed - b.seed;
+  const series =
+    view.series === null ? range(experiment.series?.values.length ?? 1) : [view.series];
+  const summaries = summarize(experiment, runs, view.measure);
+  const runsAt = group(runs, (run) => run.point);
+  const points = experiment.points.flatMap((point, index): PlottedPoint[] => {
+    if (!series.includes(point.series)) return [];
+    const summary = must(summaries[index], 'a summary for each point');
+    return [{ ...point, index, summary, runs: runsAt.get(index)?.toSorted(byValue) ?? [] }];
+  });
+  const isFirst = view.measure === 0;
+  const theories = experiment.theories.filter(
+    ({ values }) => isFirst && points.some(({ index }) => values[index] !== null),
+  );
+  const guess = isFirst && series.includes(0) ? view.guess : null;
+  const measured = points.flatMap(({ runs, summary: { estimate } }) =>
+    measure.summary === 'share' ? [estimate?.low, estimate?.high] : runs.map(valueOf),
+  );
+  // Before the first run, an axis scaled to fit a theory would give it away.
+  const predicted =
+    runs.length === 0
+      ? []
+      : theories.flatMap(({ values }) => points.map(({ index }) => values[index]));
+  const values = [...measured, ...predicted, ...(guess ?? [])].filter(
+    (value) => typeof value === 'number',
+  );
+  const span = axisSpanOf(measure, values, (isFirst ? view.ends : null) ?? givenEnds(measure));
+  const dotsEach = Math.floor(Math.min(DOTS_MAX / points.length, COLUMN_DOTS_MAX / series.length));
+  return { experiment, measure, series, points, theories, guess, span, valueOf, dotsEach };
+}
+
+/** A run that has no place on the value axis is drawn on a strip above or below it. */
+export type StripKind = 'late' | 'yes' | 'no' | 'empty' | 'failed';
+
+export function stripOf({ measure, valueOf }: PlotData, run: ExperimentRun): StripKind | null {
+  if (!run.ok) return 'failed';
+  const value = valueOf(run);
+  if (value === null) return run.isLate ? 'late' : 'empty';
+  if (measure.summary !== 'share') return null;
+  return value === 0 ? 'no' : 'yes';
+}

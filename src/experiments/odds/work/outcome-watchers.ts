@@ -1,0 +1,227 @@
+// Detects from a run's records whether an outcome happened, for Odds. Each watcher does only the work that its outcome
+// needs.
+
+import { evaluate, isTrue } from '../../../base/expression-interpreter.ts';
+import type { Expression } from '../../../base/expression.ts';
+import { placedMistakeWords } from '../../../lab/conditions/evaluation.ts';
+import { JournalTail } from '../../../lab/conditions/journal-tail.ts';
+import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
+import { foldRecord } from '../../../projections/fold/fold.ts';
+import { worldOnDisks } from '../../../projections/fold/world-on-disks.ts';
+import { keepWorld } from '../../../projections/state/copy-on-write.ts';
+import { newWorld, type World } from '../../../projections/state/world.ts';
+import { allJudges, InvariantMonitor } from '../../../sim/judges/invariant-monitor.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import type { ClusterStart } from '../../../sim/recording.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import {
+  conditionVocabulary,
+  type FailedOpOutcome,
+  type RunOutcome,
+  type SplitVoteOutcome,
+  type ElectedOutcome,
+} from './outcome.ts';
+
+/** Every host has this function, but the types of pure code do not declare it. */
+declare function structuredClone<T>(value: T): T;
+
+export type WatchResult = Read<{ readonly holds: boolean }>;
+
+export interface OutcomeWatcher {
+  /** The result, or null while the rest of the run can still change it. */
+  readonly known: boolean | null;
+  take(records: readonly JournalRecord[]): void;
+  copy(): OutcomeWatcher;
+  /** Without this method, an outcome that is not known at the end did not happen. */
+  atEnd?(now: Micros): WatchResult;
+}
+
+export const resultOf = (watch: OutcomeWatcher, now: Micros): WatchResult =>
+  watch.atEnd?.(now) ?? { ok: true, holds: watch.known === true };
+
+export class VoteWatcher implements OutcomeWatcher {
+  known: boolean | null = null;
+  readonly #vote: SplitVoteOutcome;
+  /** A late candidate of a term that began before `since` does not begin a new vote. */
+  #term = 0;
+  #candidates = 0;
+
+  constructor(vote: SplitVoteOutcome) {
+    this.#vote = vote;
+  }
+
+  take(records: readonly JournalRecord[]): void {
+    const { region, since } = this.#vote;
+    for (const { at, event } of records) {
+      if (event.type !== 'raft/became-candidate' && event.type !== 'raft/became-leader') continue;
+      if (event.region !== region || event.term < this.#term || this.known !== null) continue;
+      if (this.#candidates === 0) {
+        if (at >= since && event.term > this.#term) this.#candidates = 1;
+        this.#term = event.term;
+      } else if (event.term > this.#term) this.known = this.#candidates > 1;
+      else if (event.type === 'raft/became-leader') this.known = false;
+      else this.#candidates += 1;
+    }
+  }
+
+  copy(): OutcomeWatcher {
+    const copy = new VoteWatcher(this.#vote);
+    copy.known = this.known;
+    copy.#term = this.#term;
+    copy.#candidates = this.#candidates;
+    return copy;
+  }
+}
+
+class WinWatcher implements OutcomeWatcher {
+  known: boolean | null = null;
+  readonly #win: ElectedOutcome;
+
+  constructor(win: ElectedOutcome) {
+    this.#win = win;
+  }
+
+  take(records: readonly JournalRecord[]): void {
+    const { region, since, store } = this.#win;
+    for (const { at, id, event } of records)
+      if (event.type === 'raft/became-leader' && event.region === region && at >= since)
+        this.known ??= id.node === store;
+  }
+
+  copy(): OutcomeWatcher {
+    const copy = new WinWatcher(this.#win);
+    copy.known = this.known;
+    return copy;
+  }
+}
+
+class OperationWatcher implements OutcomeWatcher {
+  known: boolean | null = null;
+  readonly #operation: FailedOpOutcome;
+  /** The operations that were requested at the same instant as the watched one. */
+  #ops: readonly (number | null)[] = [];
+
+  constructor(operation: FailedOpOutcome) {
+    this.#operation = operation;
+  }
+
+  take(records: readonly JournalRecord[]): void {
+    const { at: askedAt, rank } = this.#operation;
+    for (const { at, event } of records) {
+      if (at === askedAt && event.type === 'command/given' && event.command.type === 'request')
+        this.#ops = [...this.#ops, event.op];
+      if (event.type === 'client/op-ended' && event.op === this.#ops[rank])
+        this.known = event.outcome.status !== 'ok';
+    }
+  }
+
+  copy(): OutcomeWatcher {
+    const copy = new OperationWatcher(this.#operation);
+    copy.known = this.known;
+    copy.#ops = this.#ops;
+    return copy;
+  }
+}
+
+class RuleWatcher implements OutcomeWatcher {
+  known: true | null = null;
+  readonly #name: string | null;
+  readonly monitor: InvariantMonitor;
+
+  constructor(name: string | null) {
+    this.#name = name;
+    this.monitor = new InvariantMonitor(
+      allJudges().filter((judge) => name === null || judge.name === name),
+    );
+  }
+
+  take(records: readonly JournalRecord[]): void {
+    if (this.monitor.observe(records).length > 0) this.known = true;
+  }
+
+  copy(): RuleWatcher {
+    const copy = new RuleWatcher(this.#name);
+    copy.known = this.known;
+    copy.monitor.load(structuredClone(this.monitor.save()));
+    return copy;
+  }
+}
+
+class ConditionWatcher implements OutcomeWatcher {
+  readonly known = null;
+  readonly #expression: Expression;
+  /** The world and the invariant watcher are null unless the condition needs them. */
+  readonly #world: World | null;
+  readonly #rules: RuleWatcher | null;
+  readonly #journal = new JournalTail();
+
+  constructor(expression: Expression, world: World | null, rules: RuleWatcher | null) {
+    this.#expression = expression;
+    this.#world = world;
+    this.#rules = rules;
+  }
+
+  take(records: readonly JournalRecord[]): void {
+    for (const record of records) {
+      if (this.#world !== null) foldRecord(this.#world, record);
+      this.#journal.take(record);
+    }
+    this.#rules?.take(records);
+  }
+
+  copy(): OutcomeWatcher {
+    const copy = new ConditionWatcher(
+      this.#expression,
+      this.#world && keepWorld(this.#world),
+      this.#rules?.copy() ?? null,
+    );
+    copy.#journal.load(this.#journal.save());
+    copy.#journal.recall(this.#journal);
+    return copy;
+  }
+
+  atEnd(now: Micros): WatchResult {
+    const seen = { world: this.#world ?? newWorld(), journal: this.#journal, now: () => now };
+    const vocabulary = conditionVocabulary(seen, () => this.#rules?.monitor.verdicts() ?? []);
+    const found = evaluate(this.#expression, vocabulary);
+    return found.ok
+      ? { ok: true, holds: isTrue(found.value) }
+      : refuse(placedMistakeWords(found.problem), 'bad-expression');
+  }
+}
+
+const WITHOUT_WORLD = new Set(['seen', 'count', 'first', 'last', 'ev', 'broken']);
+
+function callsIn(part: unknown): string[] {
+  if (typeof part !== 'object' || part === null) return [];
+  const expression = part as Expression;
+  const inner = Object.values(part).flatMap(callsIn);
+  return expression.type === 'call' ? [expression.name, ...inner] : inner;
+}
+
+function conditionWatcher(expression: Expression, plan: ClusterStart): OutcomeWatcher {
+  const calls = callsIn(expression);
+  const world = calls.every((name) => WITHOUT_WORLD.has(name)) ? null : firstWorld(plan);
+  return new ConditionWatcher(
+    expression,
+    world,
+    calls.includes('broken') ? new RuleWatcher(null) : null,
+  );
+}
+
+export const firstWorld = ({ base }: ClusterStart): World => worldOnDisks(base);
+
+export function newWatcher(outcome: RunOutcome, plan: ClusterStart): OutcomeWatcher {
+  switch (outcome.kind) {
+    case 'split-vote':
+      return new VoteWatcher(outcome);
+    case 'elected':
+      return new WinWatcher(outcome);
+    case 'failed-op':
+      return new OperationWatcher(outcome);
+    case 'broken-rule':
+      return new RuleWatcher(outcome.name);
+    case 'condition':
+      return conditionWatcher(outcome.expression, plan);
+  }
+}

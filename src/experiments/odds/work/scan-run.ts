@@ -1,0 +1,142 @@
+// Scans a run once, before any odds are measured, to find its outcomes and the moments worth continuing from.
+
+import { must } from '../../../base/assert.ts';
+import { countWhile } from '../../../base/sorted.ts';
+import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
+import type { Refused } from '../../../lab/verbs/refusals.ts';
+import { t } from '../../../language/translate.ts';
+import type { HistoryPosition } from '../../../sim/rebase.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import type { Recording } from '../../../sim/recording.ts';
+import { microsOf, type Settings } from '../../../tikv/config.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import type { LaterWorld } from '../../../projections/topics/commands/issued-command.ts';
+import { candidatesIn } from './candidates.ts';
+import { readOutcome, type TimedOutcome, type RunOutcome } from './outcome.ts';
+import { roleChangesIn, type RoleChange } from './roles.ts';
+import { traceOf, type DrawPoint, type RunTrace } from './trace.ts';
+import { newWatcher, resultOf, type OutcomeWatcher } from './outcome-watchers.ts';
+
+const TIME_MAX: Micros = 3_600_000_000;
+const RECORDS_MAX = 300_000;
+/** Every continuation repeats the rest of the run, so the search goes back only this many records from the outcome. */
+const SEARCHED_MAX = 20_000;
+const OFFERS_PER_KIND = 6;
+
+/** The data that a thread needs to continue a run. */
+export interface OddsQuestion {
+  readonly recording: Recording;
+  readonly hash: string;
+  readonly outcome: RunOutcome;
+  /** No continuation begins before `first`, or runs beyond `horizon`. */
+  readonly first: DrawPoint;
+  readonly horizon: HistoryPosition;
+}
+
+export interface RunScan extends LaterWorld {
+  readonly question: OddsQuestion;
+  readonly happened: boolean;
+  /** The time at which a named outcome happened in the run. */
+  readonly shownAt: Micros | null;
+  /** The time and record count at which the result became known. The search ends there. */
+  readonly end: { readonly at: Micros; readonly records: number };
+  readonly moments: readonly DrawPoint[];
+  readonly roles: readonly RoleChange[];
+  readonly settings: Settings;
+}
+
+export interface ScanJob {
+  readonly recording: Recording;
+  /** An outcome name or a condition, or null for the most severe outcome in the run. */
+  readonly outcome: string | null;
+}
+
+/** A refusal has `offers` too, so that the user can pick another outcome. */
+export type ScanResult = Read<{ readonly survey: RunScan }> & {
+  readonly offers: readonly TimedOutcome[];
+};
+
+const tooLong = (): Refused =>
+  refuse(
+    t(
+      'This run is too long. Loom measures odds in runs of up to {minutes} minutes and {records, number} events. Repeat the outcome in a new cluster, or shorten the run with loom shrink.',
+      { minutes: TIME_MAX / 60_000_000, records: RECORDS_MAX },
+    ),
+  );
+
+/** For each kind, offers the latest outcomes that happened, or else the latest one that could have. */
+function offersAmong(candidates: readonly TimedOutcome[]): TimedOutcome[] {
+  const kinds = new Set(candidates.map(({ outcome }) => outcome.kind));
+  const offers = [...kinds].flatMap((kind) => {
+    const all = candidates.filter(({ outcome }) => outcome.kind === kind);
+    const happened = all.filter(({ at }) => at !== null);
+    return happened.length > 0 ? happened.slice(-OFFERS_PER_KIND) : all.slice(-1);
+  });
+  return offers.toReversed();
+}
+
+export async function scanRun({ recording, outcome }: ScanJob): Promise<ScanResult> {
+  const trace = (recording.end?.at ?? 0) > TIME_MAX ? null : await traceOf(recording, RECORDS_MAX);
+  if (trace === null) return { ...tooLong(), offers: [] };
+  const candidates = candidatesIn(trace.records, trace.world);
+  const offers = offersAmong(candidates);
+  const read = outcome === null ? mostSevereOf(offers) : readOutcome(outcome.trim(), candidates);
+  return { ...(read.ok ? scanOf(trace, read) : read), offers };
+}
+
+function mostSevereOf(offers: readonly TimedOutcome[]): Read<TimedOutcome> {
+  const mostSevere = offers.find(({ at }) => at !== null);
+  if (mostSevere !== undefined) return { ok: true, ...mostSevere };
+  return refuse(
+    t(
+      "This run has no election, failed operation or failed safety check yet. Let it run longer, or ask about a condition, such as leader('r1') == 's2'.",
+    ),
+  );
+}
+
+/** Returns the record that makes the result known, if one does. */
+function watchUntilKnown(
+  watch: OutcomeWatcher,
+  records: readonly JournalRecord[],
+): JournalRecord | null {
+  for (const record of records) {
+    watch.take([record]);
+    if (watch.known !== null) return record;
+  }
+  return null;
+}
+
+/** People stop a run as soon as something goes wrong. In other runs the same thing may take a few elections longer. */
+function graceOf(settings: Settings): Micros {
+  const timeout =
+    settings['raftstore.raft-election-timeout-ticks'] *
+    settings['raftstore.raft-base-tick-interval'];
+  return 5 * microsOf(Math.max(1000, timeout));
+}
+
+function scanOf(
+  trace: RunTrace,
+  { outcome, at: shownAt }: TimedOutcome,
+): Read<{ survey: RunScan }> {
+  const { recording, hash, records } = trace;
+  const { settings } = trace.world;
+  const timeline = { faults: trace.world.timeline.faults };
+  const last = must(recording.end, 'the end of a run');
+  const watch = newWatcher(outcome, recording);
+  const known = watchUntilKnown(watch, records);
+  const result = resultOf(watch, last.at);
+  if (!result.ok) return result;
+  const end = { at: known?.at ?? last.at, records: known?.n ?? records.length };
+  const horizon = known === null ? last : { at: known.at + graceOf(settings), after: null };
+  const tooEarly = countWhile(
+    trace.moments,
+    (moment) => moment.records < end.records - SEARCHED_MAX,
+  );
+  const moments = trace.moments.slice(Math.max(0, tooEarly - 1)).filter(({ at }) => at <= end.at);
+  const question = { recording, hash, outcome, first: must(moments[0], 'a moment'), horizon };
+  const roles = roleChangesIn(records);
+  return {
+    ok: true,
+    survey: { question, happened: result.holds, shownAt, end, moments, roles, settings, timeline },
+  };
+}

@@ -1,0 +1,90 @@
+// Reads a teacher's custom rule exercise as an assignment task, and creates the students' copy of it.
+
+import { must } from '../base/assert.ts';
+import { digestOf } from '../base/hash.ts';
+import { evaluateRule } from '../base/flat-rule.ts';
+import { inLanguage } from '../language/authored.ts';
+import { inEnglish } from '../language/translate.ts';
+import type { Read } from '../lab/recording/recording-format.ts';
+import type { RuleTask, Task } from './assignment.ts';
+import { unlessCut } from '../scenes/yaml-text.ts';
+import { sceneTitle } from '../scenes/scene-words.ts';
+import { compileExerciseRule } from '../exercises/cases.ts';
+import { findExercise } from '../exercises/catalog.ts';
+import {
+  exerciseIn,
+  readExercise,
+  writtenAbout,
+  type ExerciseFile,
+} from '../exercises/exercise-file.ts';
+import { readExerciseText } from '../exercises/exercise-text.ts';
+import type { Exercise, CaseOutcomes } from '../exercises/exercise.ts';
+import { everyCase } from '../exercises/outcomes.ts';
+import { reworded } from '../experiments/experiment-file.ts';
+import { puzzleTitle } from '../puzzles/puzzle-words.ts';
+
+/** `given` is a file's text or its parsed contents. */
+export function readCustomRule(given: unknown): Read<{ readonly task: RuleTask }> {
+  const read = typeof given === 'string' ? unlessCut(readExerciseText(given)) : readExercise(given);
+  return read.ok ? { ok: true, task: ruleTask(read) } : read;
+}
+
+export function ruleTask({ file }: Pick<ExerciseFile, 'file'>): RuleTask {
+  // The students' copy stores the facts, and its link must not depend on the teacher's language.
+  const exercise = inEnglish(() => exerciseIn(file));
+  const { name: id, rule, facts, possible } = exercise;
+  const outcomes = exercise.outcomes ?? outcomesOf(exercise, file.mistakes !== undefined);
+  const { answer: _answer, right: _right, wrong: _wrong, ...shown } = file;
+  // The outcomes follow the order of the values, so the copy spells out what a later Loom might fill in differently.
+  const values = facts.map(
+    ({ name, about, values }) =>
+      [name, { about: writtenAbout(file, name) ?? about, values }] as const,
+  );
+  const forStudents = {
+    ...shown,
+    facts: Object.fromEntries(values),
+    possible,
+    outcomes,
+    ...(file.mistakes && { mistakes: file.mistakes.map(({ when: _when, ...words }) => words) }),
+  };
+  const asked = [rule, facts.map(({ name }) => name), outcomes.answers];
+  const workName = `${id}-${digestOf(asked).slice(0, 8)}`;
+  const own = { title: file.title, file: exercise.outcomes ? null : file, forStudents, workName };
+  return { kind: 'rule', id, own };
+}
+
+/** The conditions of the teacher's anticipated mistakes would reveal the answer, so they are converted to outcomes too. */
+function outcomesOf(exercise: Exercise, hasMistakes: boolean): CaseOutcomes {
+  const cases = everyCase(exercise.facts);
+  const right = compileExerciseRule(exercise, exercise.answer);
+  const possible = compileExerciseRule(exercise, exercise.possible);
+  const answers = cases
+    .map((facts) =>
+      evaluateRule(possible, facts) ? (evaluateRule(right, facts) ? 'y' : 'n') : '-',
+    )
+    .join('');
+  if (!hasMistakes) return { answers };
+  const conditions = exercise.mistakes.map(({ when }) => compileExerciseRule(exercise, when));
+  const mistakes = cases
+    .map((facts) => conditions.findIndex((when) => evaluateRule(when, facts)))
+    .map((index) => (index < 0 ? '-' : index));
+  return { answers, mistakes: mistakes.join('') };
+}
+
+/** Parses an exercise that was already validated as part of an assignment. */
+export function exerciseFileOf(data: unknown): ExerciseFile {
+  const read = readExercise(data);
+  if (!read.ok) throw new Error(read.reason);
+  return read;
+}
+
+export function taskTitle(task: Task): string {
+  if (task.kind === 'experiment') return reworded(task.experiment).title;
+  if (task.kind === 'puzzle') return puzzleTitle(task.puzzle);
+  if (task.kind !== 'rule') return sceneTitle(task.scene);
+  return task.own === null ? exerciseOfTask(task).title : inLanguage(task.own.title);
+}
+
+/** The gradebook judges by the students' copy too, so that it never disagrees with what a student saw. */
+export const exerciseOfTask = ({ id, own }: RuleTask): Exercise =>
+  own === null ? must(findExercise(id), 'an exercise') : exerciseFileOf(own.forStudents).exercise;

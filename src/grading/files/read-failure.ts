@@ -1,0 +1,29 @@
+// Describes why a submitted file or link contained no work to grade.
+
+import type { Read } from '../../lab/recording/recording-format.ts';
+
+export interface ReadFailure {
+  readonly ok: false;
+  /** `nothing` means intact but without work that Loom can read. `assignment` means that the assignment itself was sent. */
+  readonly kind: 'cut' | 'damaged' | 'picture' | 'nothing' | 'assignment';
+  /** A function, because the page shows the reason in the user's language while saved tables use English. */
+  readonly reason: () => string;
+}
+
+export type SubmissionRead<T> = ({ readonly ok: true } & T) | ReadFailure;
+
+export const readFailure = (kind: ReadFailure['kind'], reason: () => string): ReadFailure => ({
+  ok: false,
+  kind,
+  reason,
+});
+
+/** Runs a link or recording parser. Parsers translate errors immediately, so `reason` parses again in the current language. */
+export function tryRead<T>(reader: () => Read<T>): SubmissionRead<T> {
+  const read = reader();
+  if (read.ok) return read;
+  return readFailure(read.kind === 'link-cut-off' ? 'cut' : 'damaged', () => {
+    const again = reader();
+    return again.ok ? '' : again.reason;
+  });
+}

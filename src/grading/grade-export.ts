@@ -1,0 +1,202 @@
+// Fills the grades into the roster's original table, so that a learning platform can import it.
+
+import { t } from '../language/translate.ts';
+import { listed } from '../projections/state/format.ts';
+import { shortList } from './review-notes.ts';
+import { rawRows, separatorOf, writeRaw } from './files/table.ts';
+import {
+  candidateColumns,
+  gradeColumns,
+  isUngraded,
+  numberIn,
+  type GradeColumn,
+} from './grade-columns.ts';
+import type { Gradebook } from './gradebook.ts';
+import { columnLabel, columnLabels } from './roster-words.ts';
+import type { RosterTable } from './roster.ts';
+import { pointsIn } from './tables.ts';
+
+export interface GradeExport {
+  /** The CSV has no byte order mark, because Canvas would treat it as part of the first heading. */
+  readonly csv: string;
+  /** Notes on what was and was not filled in. */
+  readonly notes: readonly string[];
+  /** Whether the column already had a grade that differs from Loom's. */
+  readonly differs: boolean;
+}
+
+export const noTableWords = (): string =>
+  t(
+    'The roster must be your platform’s own table, with its headings: the gradebook’s export, or Moodle’s grading worksheet.',
+  );
+
+/** Names the columns between which the teacher has to choose. */
+export function doubtWords(table: RosterTable, columns: readonly GradeColumn[]): string {
+  const labels = candidateColumns(table, columns).map(({ at, kind }) =>
+    kind === 'new' ? t('a new column') : `“${columnLabel(table, at)}”`,
+  );
+  return t('Several columns could take the grades: {columns}.', { columns: listed(labels) });
+}
+
+/** Explains why the column cannot hold grades with this maximum, or returns null if it can. */
+export function columnProblem(
+  { kind, heading, rows }: GradeColumn,
+  maximum: number,
+): string | null {
+  if (rows.length === 0)
+    return t(
+      'This table has rows for several assignments, and none has this assignment’s title. Export only this assignment.',
+    );
+  if (kind === 'scale')
+    return t(
+      '“{heading}” uses a scale, and Loom gives points. Set the assignment to points on your platform, and export it again.',
+      { heading },
+    );
+  return maximum > 0
+    ? null
+    : t('Loom needs the maximum grade of “{heading}”, as a number above 0.', { heading });
+}
+
+/** Importers need hyphens and signed numbers unescaped, and a spreadsheet does not execute either. */
+const isFormula = (cell: string): boolean =>
+  /^\s*[=+\-@]/.test(cell) && !/^(?:-+|[+-][\d., ]+%?)$/.test(cell.trim());
+
+/** The table's rows with these cells in the column. */
+function rowsWith(
+  table: RosterTable,
+  { at, kind, rows }: GradeColumn,
+  cellByRow: ReadonlyMap<number | undefined, string>,
+): string[][] {
+  const raw = rawRows(table.text);
+  // Importers need rows of one length, and a workbook omits the empty cells at a row's end.
+  const length = raw.reduce((most, { cells }) => Math.max(most, cells.length), at + 1);
+  // A column of `#` marks the end of each line, so it has to stay last.
+  const isMarked = kind === 'new' && rows.every(({ cells }) => cells[at - 1] === '#');
+  return raw.map(({ number, cells }) => {
+    const padded = Array.from({ length }, (_, i) => cells[i] ?? '');
+    const cell = cellByRow.get(number) ?? cells[at] ?? '';
+    return padded.toSpliced(at, 1).toSpliced(isMarked ? at - 1 : at, 0, cell);
+  });
+}
+
+/** `book` must have been made with the students of `table`. */
+export function exportGrades(
+  book: Gradebook,
+  table: RosterTable,
+  column: GradeColumn,
+  { maximum, replaces }: { readonly maximum: number; readonly replaces: boolean },
+): GradeExport {
+  const separator = separatorOf(table.text) === ';' ? ';' : ',';
+  const decimalSign = /([.,])\d*$/.exec(column.maximum)?.[1] ?? (separator === ';' ? ',' : '.');
+  const written = (points: number): string => `${points}`.replace('.', decimalSign);
+  const cellByRow = new Map<number | undefined, string>();
+  const differing: string[] = [];
+  const missing: string[] = [];
+  const rowless: string[] = [];
+  const open = new Set(column.rows.map(({ number }) => number));
+  let count = 0;
+  for (const row of book.rows) {
+    const own =
+      book.roster.students.get(row.name)?.rows?.filter(({ number }) => open.has(number)) ?? [];
+    const name = book.roster.labelOf(row.name);
+    const [earned, possible] = pointsIn(row);
+    const grade = Math.min(maximum, Math.round((100 * maximum * earned) / possible) / 100);
+    // A repeated student gets the grade in every row, because an importer may go by any of them.
+    const changing = own.filter(({ cells }) => numberIn(cells[column.at] ?? '') !== grade);
+    const earlier = new Set(changing.map(({ cells }) => cells[column.at] ?? ''));
+    const before = listed([...earlier].filter((cell) => !isUngraded(cell)));
+    if (row.entries.every(({ problem }) => problem !== null)) missing.push(name);
+    else if (own.length === 0) rowless.push(name);
+    else if (changing.length > 0) {
+      if (before) differing.push(differenceWords(name, before, written(grade), replaces));
+      if (before && !replaces) continue;
+      for (const { number } of changing) cellByRow.set(number, written(grade));
+      count++;
+    }
+  }
+  const filled = filledWords(column, count, written(maximum));
+  if (column.kind === 'new')
+    cellByRow
+      .set(table.header?.number, column.heading)
+      .set(table.pointsRow?.number, written(maximum));
+  const rows = rowsWith(table, column, cellByRow);
+  const safe = rows.map((cells) => cells.map((cell) => (isFormula(cell) ? `'${cell}` : cell)));
+  const formulas = rows.flat().filter(isFormula).length;
+  return {
+    csv: writeRaw(safe, separator),
+    notes: [
+      filled,
+      ...otherColumns(table, column),
+      ...differing,
+      ...cautions(book, missing, rowless, formulas),
+    ],
+    differs: differing.length > 0,
+  };
+}
+
+const differenceWords = (name: string, before: string, grade: string, replaces: boolean): string =>
+  replaces
+    ? t('{name} gets {grade} instead of {before}.', { name, before, grade })
+    : t('{name} keeps {before}, which the table already has. Loom’s grade is {grade}.', {
+        name,
+        before,
+        grade,
+      });
+
+function otherColumns(table: RosterTable, { kind, heading }: GradeColumn): string[] {
+  const existing = kind === 'new' ? gradeColumns(table, heading).slice(0, -1) : [];
+  const others = existing.filter(({ subject }) => subject !== 'comment');
+  if (others.length === 0) return [];
+  const columns = columnLabels(
+    table,
+    others.map(({ at }) => at),
+  );
+  return [t('You can choose an existing column instead: {columns}.', { columns })];
+}
+
+function filledWords({ kind, heading }: GradeColumn, count: number, maximum: string): string {
+  if (kind === 'new')
+    return t(
+      'A new column, “{heading}”, gets {count, plural, one {# grade} other {# grades}}, with a maximum of {maximum}.',
+      { heading, count, maximum },
+    );
+  return kind === 'own'
+    ? t(
+        '“{heading}” gets {count, plural, one {# grade} other {# grades}}, with a maximum of {maximum}.',
+        {
+          heading,
+          count,
+          maximum,
+        },
+      )
+    : t(
+        '“{heading}” gets {count, plural, one {# grade} other {# grades}}, with a maximum of {maximum}. Its heading is not this assignment’s title, so check that it is the right column.',
+        { heading, count, maximum },
+      );
+}
+
+function cautions(
+  { waiting }: Gradebook,
+  missing: readonly string[],
+  rowless: readonly string[],
+  formulas: number,
+): string[] {
+  return [
+    missing.length > 0 &&
+      t('Left unchanged, with no work to grade: {names}.', { names: shortList(missing) }),
+    rowless.length > 0 &&
+      t('Left out, with no row for this assignment: {names}.', { names: shortList(rowless) }),
+    waiting.length > 0 &&
+      t('Left out until you pick the student: {names}.', {
+        names: shortList(waiting.map(({ name }) => name)),
+      }),
+    formulas > 0 &&
+      t(
+        '{count, plural, one {# cell looks like a formula, so it gets} other {# cells look like formulas, so each gets}} an apostrophe in front.',
+        { count: formulas },
+      ),
+    t(
+      'Use a fresh export as the roster. Importing an old one can undo later changes on your platform.',
+    ),
+  ].filter((note) => note !== false);
+}

@@ -1,0 +1,141 @@
+// Stores a student's best work so far on each task of an assignment, with the progress that the student's page computed.
+
+import { readBody, writeBody } from '../lab/recording/link-body.ts';
+import { canonicalJson } from '../lab/recording/recording-format.ts';
+import { keyOf, pointsOf, type Assignment, type Task } from './assignment.ts';
+import { creditedAnswers, questionsSoFar } from './lesson-credit.ts';
+import { readWork, workData, type TaskWork, type StudentWork } from './work.ts';
+
+/** Progress on a task, in goals met, puzzle halves or credited answers. The teacher's Loom recomputes it. */
+export type TaskProgress = readonly [reached: number, of: number];
+
+export interface ScoreSheet {
+  readonly work: StudentWork;
+  readonly standings: Readonly<Record<string, TaskProgress>>;
+  /** The assignment's `predictions` option at the time that progress was computed. */
+  readonly predictions?: 'made';
+  /** The score that a learning platform had for another revision. The better score counts, as in the gradebook. */
+  readonly earlierScore?: number;
+}
+
+export const emptySheet = ({ id, revision, predictions }: Assignment, by: string): ScoreSheet => ({
+  work: { assignment: id, ...(revision && { revision }), by, tasks: {} },
+  standings: {},
+  ...(predictions && { predictions }),
+});
+
+export const isSolved = (progress: TaskProgress | undefined): boolean =>
+  progress !== undefined && progress[0] >= progress[1];
+
+/** Adds the work, unless the sheet already has better work on this task. Answers to different revisions cannot be compared. */
+export function withWork(
+  sheet: ScoreSheet,
+  key: string,
+  work: TaskWork,
+  progress: TaskProgress,
+): ScoreSheet {
+  const before = sheet.standings[key];
+  const saved = sheet.work.tasks[key];
+  const hasMoved =
+    saved?.kind === 'lesson' && work.kind === 'lesson' && saved.revision !== work.revision;
+  // Work on an experiment or a puzzle already includes everything that still counts, so it replaces the saved work.
+  const replaces = hasMoved || saved?.kind === 'experiment' || saved?.kind === 'puzzle';
+  if (before !== undefined && before[0] > progress[0] && !replaces) return sheet;
+  return {
+    ...sheet,
+    work: { ...sheet.work, tasks: { ...sheet.work.tasks, [key]: work } },
+    standings: { ...sheet.standings, [key]: progress },
+  };
+}
+
+/**
+ * Fits a stored sheet to the assignment as it is now. All work stays. If predictions count differently now, each lesson
+ * starts from the credit that needs no verdict, and the page adds the right answers once it has played the lesson.
+ */
+export function fittedSheet(assignment: Assignment, sheet: ScoreSheet): ScoreSheet {
+  const { work, earlierScore } = sheet;
+  const standings = { ...sheet.standings };
+  for (const task of sheet.predictions === assignment.predictions ? [] : assignment.tasks) {
+    const saved = work.tasks[keyOf(task)];
+    if (task.kind !== 'lesson' || task.answers === 'hidden' || saved?.kind !== 'lesson') continue;
+    const questions = questionsSoFar(task, []);
+    standings[keyOf(task)] = [
+      creditedAnswers(assignment, task, questions, saved.answers),
+      questions.length,
+    ];
+  }
+  const empty = emptySheet(assignment, work.by);
+  return {
+    ...empty,
+    ...(earlierScore && { earlierScore }),
+    work: { ...empty.work, tasks: work.tasks },
+    standings,
+  };
+}
+
+/** Weights each task by its points. A credit is from 0 to 1, and only full credit on every task gives 100. */
+export function percentOf(
+  credits: readonly { readonly task: Task; readonly credit: number }[],
+): number {
+  const possible = credits.reduce((sum, { task }) => sum + pointsOf(task), 0);
+  const earned = credits.reduce((sum, { task, credit }) => sum + pointsOf(task) * credit, 0);
+  return Math.min(earned < possible ? 99 : 100, Math.round((100 * earned) / possible));
+}
+
+/** A lesson earns a share for each credited answer, and a puzzle for each half. Any other task counts only once it is solved. */
+export function scoreOf(
+  { tasks }: Assignment,
+  { standings, earlierScore = 0 }: ScoreSheet,
+): number {
+  const credits = tasks.map((task) => {
+    const [reached, of] = standings[keyOf(task)] ?? [0, 1];
+    const earnsShares = task.kind === 'lesson' || task.kind === 'puzzle';
+    return { task, credit: earnsShares ? reached / of : Number(reached >= of) };
+  });
+  return Math.max(earlierScore, percentOf(credits));
+}
+
+export const writeSheet = ({ work, ...rest }: ScoreSheet): string =>
+  canonicalJson({ ...workData(work), ...rest });
+
+const isProgress = (value: unknown): value is TaskProgress =>
+  Array.isArray(value) && value.length === 2 && value.every(Number.isInteger) && value[1] > 0;
+
+export function readSheet(data: unknown): ScoreSheet | null {
+  const read = readWork(data);
+  if (!read.ok) return null;
+  const { standings, predictions, earlierScore } = data as Record<string, unknown>;
+  const valid = Object.entries(standings ?? {}).filter((pair): pair is [string, TaskProgress] =>
+    isProgress(pair[1]),
+  );
+  return {
+    work: read.work,
+    standings: Object.fromEntries(valid),
+    ...(predictions === 'made' && { predictions }),
+    ...(typeof earlierScore === 'number' && { earlierScore }),
+  };
+}
+
+/** Packs a sheet into at most `longest` characters by dropping work, longest runs first. Progress is never dropped. */
+export function packSheet(sheet: ScoreSheet, longest: number): string {
+  const size = (work: TaskWork) =>
+    canonicalJson(work).length + (work.kind === 'challenge' ? 1e9 : 0);
+  const saved = Object.entries(sheet.work.tasks).toSorted(([, a], [, b]) => size(a) - size(b));
+  for (; ; saved.pop()) {
+    const work = { ...sheet.work, tasks: Object.fromEntries(saved) };
+    const packed = writeBody(writeSheet({ ...sheet, work }));
+    if (packed.length <= longest || saved.length === 0) return packed;
+  }
+}
+
+/** `local` is this browser's copy, which has the runs that did not fit. */
+export function unpackSheet(packed: string, local: ScoreSheet | null): ScoreSheet | null {
+  const read = readBody(packed, 'sheet');
+  const sheet = read.ok ? readSheet(read.content) : null;
+  if (sheet === null || local === null) return sheet;
+  const left = Object.entries(local.work.tasks).filter(
+    ([key]) => key in sheet.standings && local.standings[key]?.[0] === sheet.standings[key]?.[0],
+  );
+  const tasks = { ...Object.fromEntries(left), ...sheet.work.tasks };
+  return { ...sheet, work: { ...sheet.work, tasks } };
+}

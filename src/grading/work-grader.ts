@@ -1,0 +1,260 @@
+// Grades one student's work. Runs are replayed with the seed derived from the name, rules are judged again, and a
+// puzzle's order and fix are run. Lesson answers are compared with what the cluster does, or with the key of their
+// revision. An experiment's file contains its answer, so nothing is run for it.
+
+import { must } from '../base/assert.ts';
+import { t } from '../language/translate.ts';
+import type { LinkedMoment } from '../lab/recording/moment-link.ts';
+import { readRecording } from '../lab/recording/recording-format.ts';
+import { playScene } from '../scenes/play-scene.ts';
+import type { Scene } from '../scenes/scene-format.ts';
+import { sceneTextRenderer } from '../scenes/scene-words.ts';
+import type { StepDone } from '../scenes/scene-run.ts';
+import type { PuzzleVerdict } from '../puzzles/judge-puzzle.ts';
+import type { Puzzle, PuzzleAnswer } from '../puzzles/puzzle.ts';
+import { FIRST_EDITION } from '../tikv/editions.ts';
+import { reworded } from '../experiments/experiment-file.ts';
+import {
+  answerKeysFor,
+  keyOf,
+  revisionsOf,
+  type Assignment,
+  type ChallengeTask,
+  type LessonTask,
+  type Library,
+  type RuleTask,
+  type Task,
+} from './assignment.ts';
+import type { ExperimentTask } from './experiment-task.ts';
+import { revisionOf } from './challenge-revision.ts';
+import type { Diagnosis, RuleJudgment } from './diagnosis.ts';
+import { entryOf, type GradeEntry } from './entry.ts';
+import { verdictOn } from './experiment-work.ts';
+import type { Submission } from './files/collect.ts';
+import { tryRead, readFailure, type ReadFailure } from './files/read-failure.ts';
+import type { Grade } from './grade.ts';
+import { creditedAnswers, rightAnswers } from './lesson-credit.ts';
+import { earlierKeyOf, lessonRevisionOf, type KeyedQuestion } from './lesson-revision.ts';
+import { seededScene, seedFor } from './names.ts';
+import type { PuzzleTask } from './puzzle-task.ts';
+import { fixKey } from './puzzle-work.ts';
+import type {
+  LessonWork,
+  PuzzleWork,
+  RuleSubmission,
+  RunWork,
+  TaskWork,
+  StudentWork,
+} from './work.ts';
+
+/** The result of playing a lesson, for one question. It has no text, so it stays valid when the language changes. */
+export interface PlayedQuestion extends Omit<KeyedQuestion, 'right'> {
+  readonly right: string | null;
+  /** The values that were bound when it was asked. */
+  readonly bound: StepDone['bound'];
+  /** The explanation of the answer may also use the values that its own step binds. */
+  readonly boundAfter: StepDone['bound'];
+}
+
+export interface WordedQuestion {
+  /** The id of its step, or of its experiment. */
+  readonly id: string;
+  readonly text: string;
+  readonly options: readonly { readonly id: string; readonly text: string }[];
+  readonly right: string | null;
+}
+
+/** The slow parts of grading, which the page delegates to workers. */
+export interface TaskJudges {
+  run(scene: Scene, moment: LinkedMoment): Promise<Grade>;
+  rule(task: RuleTask, text: string): Promise<RuleJudgment>;
+  readonly puzzle: (puzzle: Puzzle, answer: PuzzleAnswer) => Promise<PuzzleVerdict>;
+  questions(scene: Scene): Promise<readonly PlayedQuestion[]>;
+}
+
+export async function questionsOf(scene: Scene): Promise<PlayedQuestion[]> {
+  const { steps } = await playScene(scene);
+  return scene.script.flatMap(({ id, ask }, i) => {
+    if (ask === null) return [];
+    const before = steps[i - 1];
+    const step = steps[i];
+    const options = ask.options.map((option) => option.id);
+    const bound = before?.ok ? before.bound : {};
+    const boundAfter = step?.ok ? step.bound : bound;
+    return [{ id, options, right: step?.ok ? step.answer : null, bound, boundAfter }];
+  });
+}
+
+export const wordedQuestions = (
+  scene: Scene,
+  played: readonly PlayedQuestion[],
+): WordedQuestion[] =>
+  played.flatMap(({ id, right, bound }) => {
+    const ask = scene.script.find((step) => step.id === id)?.ask ?? null;
+    if (ask === null) return [];
+    const say = sceneTextRenderer(scene, bound);
+    const options = ask.options.map((option) => ({ id: option.id, text: say(option.text) }));
+    return [{ id, text: say(ask.question), options, right }];
+  });
+
+export function questionOf({ id, experiment }: ExperimentTask): WordedQuestion {
+  const { question, options, answer } = must(reworded(experiment).ask, 'a question');
+  return { id, text: question, options, right: answer };
+}
+
+/**
+ * Returns the revisions to try: only the named one, if it is known. A first-edition run that names none predates
+ * revisions, so the oldest is tried first. Otherwise the newest is tried first.
+ */
+function inOrderOfTrial(
+  revisions: readonly Scene[],
+  { revision, moment }: RunWork,
+): readonly Scene[] {
+  const named = revisions.findLast((scene) => revisionOf(scene) === revision);
+  if (named !== undefined) return [named];
+  const isEarly = revision === null && moment.recording.edition === FIRST_EDITION;
+  return isEarly ? revisions : revisions.toReversed();
+}
+
+const fits = ({ kind }: Diagnosis): boolean => kind !== 'other-start';
+
+function damagedPart(recording: unknown): ReadFailure {
+  const read = recording === null ? null : tryRead(() => readRecording(recording));
+  return read?.ok === false
+    ? read
+    : readFailure('damaged', () => t('This part of the hand-in is damaged.'));
+}
+
+export class WorkGrader {
+  readonly assignment: Assignment;
+  readonly revisions: readonly Assignment[];
+  readonly library: Library;
+  readonly #judges: TaskJudges;
+  readonly #rules = new Map<string, Promise<RuleJudgment>>();
+  readonly #puzzles = new Map<Puzzle, Map<string, Promise<PuzzleVerdict>>>();
+  readonly #questions = new Map<Scene, Promise<readonly PlayedQuestion[]>>();
+
+  /** `others` are the assignment's other revisions. Each grades the work that was made with it. */
+  constructor(
+    assignment: Assignment,
+    library: Library,
+    judges: TaskJudges,
+    others: readonly Assignment[] = [],
+  ) {
+    this.revisions = [assignment, ...others];
+    this.assignment = assignment;
+    this.library = library;
+    this.#judges = judges;
+  }
+
+  async check(submission: Submission): Promise<GradeEntry> {
+    const entry = entryOf(submission, this);
+    return entry.work === null
+      ? entry
+      : { ...entry, marks: await this.mark(entry.work, entry.gradedBy) };
+  }
+
+  /** Returns the diagnosis of each attempted task, keyed by `keyOf`. */
+  async mark(
+    { assignment, by, tasks }: StudentWork,
+    gradedBy = this.assignment,
+  ): Promise<Record<string, Diagnosis>> {
+    const marks: [key: string, mark: Diagnosis][] = [];
+    for (const task of gradedBy.tasks) {
+      const work = tasks[keyOf(task)];
+      if (work === undefined) continue;
+      const mark = await this.#markTask(gradedBy, task, work, by).catch(
+        () => ({ kind: 'crashed' }) as const,
+      );
+      marks.push([keyOf(task), mark]);
+    }
+    if (assignment !== null) return Object.fromEntries(marks);
+    // A single run counts for one task, even if it was tried on several.
+    const fitting = marks.filter(([, mark]) => fits(mark));
+    return Object.fromEntries([...fitting, ...marks].slice(0, 1));
+  }
+
+  /** A lesson is played once for the whole class. */
+  questions(scene: Scene): Promise<readonly PlayedQuestion[]> {
+    const known = this.#questions.get(scene) ?? this.#judges.questions(scene);
+    this.#questions.set(scene, known);
+    return known;
+  }
+
+  async #markTask(
+    gradedBy: Assignment,
+    task: Task,
+    work: TaskWork,
+    by: string,
+  ): Promise<Diagnosis> {
+    if (task.kind === 'challenge' && work.kind === 'challenge') return this.#run(task, work, by);
+    if (task.kind === 'rule' && work.kind === 'rule') return this.#rule(task, work);
+    if (task.kind === 'puzzle' && work.kind === 'puzzle') return this.#puzzle(task, work);
+    if (task.kind === 'lesson' && work.kind === 'lesson') return this.#lesson(gradedBy, task, work);
+    if (task.kind === 'experiment' && work.kind === 'experiment')
+      return { ...work, experiment: task.experiment, verdict: verdictOn(task.experiment, work) };
+    return work.kind === 'damaged'
+      ? damagedPart(work.recording)
+      : readFailure('damaged', () => t('This is another task.'));
+  }
+
+  async #run(task: ChallengeTask, work: RunWork, by: string): Promise<Diagnosis> {
+    const { hints, moment } = work;
+    const { seed } = moment.recording;
+    if (task.seed === 'name' && seed !== seedFor(this.assignment, task, by))
+      return { kind: 'other-seed', seed, isOutside: seed === task.scene.seed, author: null };
+    let first: Diagnosis | undefined;
+    for (const revision of inOrderOfTrial(revisionsOf(task, this.library), work)) {
+      const scene = seededScene(this.assignment, task, by, revision);
+      const { result, attempt, run } = await this.#judges.run(scene, moment);
+      const mark = { kind: result, attempt, run, scene, hints, isRetired: revision !== task.scene };
+      if (fits(mark)) return mark;
+      first ??= { ...mark, isRetired: false };
+    }
+    return must(first, 'a revision');
+  }
+
+  /** Correct rules are often identical, so each distinct text is judged only once. */
+  async #rule(task: RuleTask, { text, tries }: RuleSubmission): Promise<Diagnosis> {
+    const key = `${task.own?.workName ?? task.id} ${text
+      .replaceAll(/\s+/g, ' ')
+      .replaceAll(/\b (?=\W)|(?<=\W) \b/g, '')
+      .trim()}`;
+    const judging = this.#rules.get(key) ?? this.#judges.rule(task, text);
+    this.#rules.set(key, judging);
+    return { ...(await judging), kind: 'rule', text, tries };
+  }
+
+  /** A class submits many orders but few fixes, and only fixes are slow to judge, so the halves are cached separately. */
+  async #puzzle({ puzzle }: PuzzleTask, work: PuzzleWork): Promise<Diagnosis> {
+    const { isBroken } = await this.#judgeOnce(puzzle, { order: work.order, fix: null });
+    const { isFixed } = await this.#judgeOnce(puzzle, { order: null, fix: work.fix });
+    return { ...work, puzzle, isBroken, isFixed };
+  }
+
+  #judgeOnce(puzzle: Puzzle, answer: PuzzleAnswer): Promise<PuzzleVerdict> {
+    const known = this.#puzzles.get(puzzle) ?? new Map<string, Promise<PuzzleVerdict>>();
+    const key = JSON.stringify([answer.order, fixKey(answer.fix)]);
+    const judging = known.get(key) ?? this.#judges.puzzle(puzzle, answer);
+    this.#puzzles.set(puzzle, known.set(key, judging));
+    return judging;
+  }
+
+  async #lesson(gradedBy: Assignment, task: LessonTask, work: LessonWork): Promise<Diagnosis> {
+    const { scene, isOwn } = task;
+    const { answers, revision } = work;
+    const earlier = earlierKeyOf(work, scene, answerKeysFor(task, this.library));
+    const questions = earlier ?? (await this.questions(scene));
+    const isOther = revision !== undefined && revision !== lessonRevisionOf(scene);
+    return {
+      kind: 'lesson',
+      answers,
+      questions: questions.length,
+      right: rightAnswers(questions, answers),
+      credited: creditedAnswers(gradedBy, task, questions, answers),
+      unanswered: questions.filter(({ id }) => answers[id] === undefined).length,
+      earlier,
+      isUnknownRevision: isOther && earlier === null && !isOwn,
+    };
+  }
+}

@@ -1,0 +1,453 @@
+// The core of the lab (the API to a running cluster), without the console and links, which the page's first screen does
+// not need. It issues commands to the conductor (simulation driver), advances time until a condition holds, and tracks
+// the current state. It owns no clock or thread: the page calls it through `browser`, and the CLI and tests call it
+// directly. Calls are served in order. While a condition is waiting, other calls may run between inputs, and their
+// commands are recorded at that point. Programs, which may have several calls in progress, go through client/program.ts.
+
+import { isDrawnFrom, type FigureRun } from '../../projections/pictures/figures/kit/run.ts';
+import { paragraph, t } from '../../language/translate.ts';
+import { refusalWords } from '../../projections/topics/commands/refusal-words.ts';
+import { mistakeWords } from '../../projections/topics/wording/expression-mistake-words.ts';
+import { assert, must } from '../../base/assert.ts';
+import { evaluate } from '../../base/expression-interpreter.ts';
+import { parseExpression } from '../../base/expression-parser.ts';
+import type { Value, Vocabulary } from '../../base/expression.ts';
+import type { Marked } from '../../sim/mark.ts';
+import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import type { Command } from '../../sim/command.ts';
+import type { Conductor } from '../../sim/conductor.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import { RECORDING_FORMAT, type Recording } from '../../sim/recording.ts';
+import { foldRecord } from '../../projections/fold/fold.ts';
+import { openOperations } from '../../projections/topics/cluster/selectors.ts';
+import { worldOnDisks } from '../../projections/fold/world-on-disks.ts';
+import { newWorld, type World } from '../../projections/state/world.ts';
+import { consoleNamesIn } from '../console/world-names.ts';
+import type { Evaluation } from '../conditions/evaluation.ts';
+import type { Upstream } from '../recording/feed.ts';
+import { CommandValidator, limitProblem } from '../recording/gate.ts';
+import type { Goal } from '../conditions/goal.ts';
+import { JournalTail } from '../conditions/journal-tail.ts';
+import type * as labParts from './deferred-parts.ts';
+import type { NameMeant, ConsoleNames } from '../syntax/line-args.ts';
+import type {
+  EventsAnswer,
+  IdleAnswer,
+  LabVersion,
+  RunAnswer,
+  StepAnswer,
+  UntilAnswer,
+  UntilOptions,
+} from '../verbs/answers.ts';
+import { printCommand } from '../commands/print-command.ts';
+import { refuse, writeRecording, type Read } from '../recording/recording-format.ts';
+import {
+  lineRefused,
+  type LineRefused,
+  type RefusalKind,
+  type Refused,
+} from '../verbs/refusals.ts';
+import type { LineAction, HistoryRequest } from '../verbs/verb.ts';
+import { answered, Waits, type StartedCall } from './waits.ts';
+
+/** The part of a challenge's referee (goal checker) that the lab uses. */
+interface Supervisor {
+  /** Every command is allowed until the challenge has begun. */
+  readonly hasBegun: boolean;
+  take(record: JournalRecord): void;
+  refusal(command: Command): string | null;
+}
+
+export interface LabOptions {
+  readonly loom: string;
+  readonly build: string;
+  /** The edition that a script named, which determines how console lines are parsed. The default is the newest. */
+  readonly edition?: number;
+  /** Extra functions for conditions. */
+  readonly functions?: Vocabulary['functions'];
+  /** Whether the page advances time itself and handles `run`, `stop` and `speed`. */
+  readonly paced?: boolean;
+  /** Reports the progress of a replay for a link to a past moment, and null when it ends. May yield the thread. */
+  readonly onLinking?: (place: LinkProgress | null) => Promise<void>;
+}
+
+/** The progress of a replay for a link: `done` out of `of` microseconds. */
+export interface LinkProgress {
+  readonly done: Micros;
+  readonly of: Micros;
+  /** Set if the replay is for `what-if` rather than a link. */
+  readonly comparing?: true;
+}
+
+interface IssueOptions extends Marked {
+  /** The client for programs passes `inEnglish`. */
+  readonly inLanguage?: <T>(write: () => T) => T;
+}
+
+export class LabCore {
+  readonly version: LabVersion;
+  readonly world: World = newWorld();
+  readonly journal = new JournalTail();
+  readonly waits: Waits = new Waits(this);
+  /** Carries out the console lines about histories. Null if the cluster has only one. */
+  histories: {
+    run(request: HistoryRequest): Promise<Read<{ text: string }>>;
+    copyOfLab(): Promise<LabCore | null>;
+  } | null = null;
+  /** Whether the page should get the records of the current call in a single batch. */
+  isUnseen = false;
+  upstream: Upstream | null = null;
+  /** The edition that determines how console lines are parsed. */
+  readonly edition: number;
+  readonly #options: LabOptions;
+  readonly #parts: () => typeof labParts;
+  #known: Vocabulary | null = null;
+  /** The values bound to names, in addition to the built-in names. */
+  readonly #bound: Record<string, () => Value> = {};
+  #gate = new CommandValidator();
+  #supervisor: Supervisor | null = null;
+  #conductor: Conductor | null = null;
+  /** The call in progress, which the next call waits for. */
+  #turn: Promise<unknown> = Promise.resolve();
+  #waiting = 0;
+  #cancelled = 0;
+
+  constructor(options: LabOptions, parts: () => typeof labParts) {
+    const { loom, build, edition = NEWEST_EDITION } = options;
+    this.edition = edition;
+    this.version = { loom, build, recording: RECORDING_FORMAT };
+    this.#options = options;
+    this.#parts = parts;
+  }
+
+  get #vocabulary(): Vocabulary {
+    return (this.#known ??= this.#newVocabulary());
+  }
+
+  #newVocabulary(): Vocabulary {
+    const { world, journal, edition } = this;
+    const now = (): Micros => {
+      this.waits.wasClockRead = true;
+      return this.conductor.now;
+    };
+    const known = this.#parts().vocabularyOf({ world, journal, edition, now });
+    return {
+      names: Object.assign(this.#bound, known.names),
+      functions: Object.assign(known.functions, this.#options.functions),
+    };
+  }
+
+  /** The conductor's `onRecords` callback. It must receive every record, in order, from the first. */
+  take(records: readonly JournalRecord[]): void {
+    for (const record of records) {
+      foldRecord(this.world, record);
+      this.journal.take(record);
+      this.#supervisor?.take(record);
+    }
+  }
+
+  /** Discards all records and cancels pending waits, so that the lab can load another history. */
+  reset(): void {
+    this.cancel();
+    Object.assign(this.world, newWorld());
+    this.journal.clear();
+    this.#gate = new CommandValidator();
+  }
+
+  /** Starts the history from these disks. Call this before the first record. */
+  begin(disks: NonNullable<Recording['base']>): void {
+    Object.assign(this.world, worldOnDisks(disks));
+  }
+
+  /** Returns the state derived from the journal, ready for a structured clone. */
+  save() {
+    return { world: this.world, journal: this.journal.save() };
+  }
+
+  /** Restores a clone of the state from `save`. Call this before the first record. */
+  load({ world, journal }: ReturnType<LabCore['save']>): void {
+    Object.assign(this.world, world);
+    this.journal.load(journal);
+  }
+
+  /** Installs a supervisor, which sees every record and may refuse commands. Call this before the first record. */
+  supervise<T extends Supervisor>(create: (world: World, vocabulary: Vocabulary) => T): T {
+    assert(this.world.records === 0, 'a supervisor sees every record');
+    const supervisor = create(this.world, this.#vocabulary);
+    this.#supervisor = supervisor;
+    return supervisor;
+  }
+
+  /** Attaches the conductor whose records the lab has been receiving. */
+  attach(conductor: Conductor): void {
+    assert(conductor.records === this.world.records, 'a lab takes every record of its conductor');
+    this.#conductor = conductor;
+  }
+
+  get isPaced(): boolean {
+    return this.#options.paced === true;
+  }
+
+  get conductor(): Conductor {
+    return must(this.#conductor, 'a conductor');
+  }
+
+  /** Runs calls one at a time. Anything else that advances the conductor (pacing, stepping) must use this too. */
+  async serve<T>(work: () => Promise<T> | T): Promise<T> {
+    this.#waiting += 1;
+    const turn = this.#turn.then(work);
+    this.#turn = turn.catch(() => undefined);
+    try {
+      return await turn;
+    } finally {
+      this.#waiting -= 1;
+    }
+  }
+
+  serveUnseen<T>(work: () => Promise<T>): Promise<T> {
+    return this.serve(() => {
+      this.isUnseen = true;
+      return work().finally(() => (this.isUnseen = false));
+    });
+  }
+
+  /** Ends every pending wait. */
+  cancel(): void {
+    this.#cancelled += 1;
+    this.waits.cancel();
+    this.upstream?.wake();
+  }
+
+  /** Milliseconds of virtual time. */
+  now(): number {
+    return this.conductor.now / 1000;
+  }
+
+  hash(): string {
+    return this.conductor.hash();
+  }
+
+  state(): World {
+    return this.world;
+  }
+
+  events(since = 0): EventsAnswer {
+    return {
+      first: this.journal.first,
+      next: this.journal.total,
+      records: this.journal.since(since),
+    };
+  }
+
+  #pdRefused(sentence: string): LineRefused {
+    const { journalWords, readJournalSentence } = this.#parts();
+    const detail = readJournalSentence(sentence)?.kind;
+    return { ...this.refuse('pd-refused', journalWords(sentence)), ...(detail && { detail }) };
+  }
+
+  refuse(kind: RefusalKind, reason: string): LineRefused {
+    return lineRefused({ kind, reason }, this.now());
+  }
+
+  /** Begins `wait until`. A syntax error is reported at its position in the line. */
+  beginUntilLine({
+    expression,
+    from,
+    within,
+  }: LineAction & { type: 'until' }): StartedCall<RunAnswer> {
+    const parsed = parseExpression(expression, this.#vocabulary);
+    if (!parsed.ok) {
+      const { mistake, ...place } = parsed.problem;
+      return answered({
+        ...this.refuse('bad-expression', mistakeWords(mistake)),
+        from: from + place.from,
+        to: from + place.to,
+      });
+    }
+    const { Goal, WITHIN } = this.#parts();
+    const options = { text: expression, now: this.conductor.now, within: within ?? WITHIN };
+    const goal = new Goal(parsed.expression, this.#vocabulary, options);
+    const answer = (): RunAnswer => {
+      const end = goal.answer(this.now());
+      return end.met ? { ok: true, kind: 'time', at: end.at } : this.refuse(end.kind, end.why);
+    };
+    return { type: 'condition', goal, answer };
+  }
+
+  /**
+   * Issues a command from a button, a line, a script, a scene or `undo`. Only replayed commands and host reports bypass
+   * this method. Pass a function if the command depends on the state at the time that it runs.
+   */
+  async give(requested: Command | (() => Command), options: IssueOptions = {}): Promise<RunAnswer> {
+    const made = (): Command => (typeof requested === 'function' ? requested() : requested);
+    if (this.upstream !== null) return this.upstream.give(made());
+    return this.serve(() => this.giveInTurn(made(), options));
+  }
+
+  /** Like `give`, for a caller that is already inside `serve`. */
+  async giveInTurn(command: Command, options: IssueOptions): Promise<RunAnswer> {
+    const { mark, inLanguage = (write) => write() } = options;
+    const unfit = inLanguage(() => this.#unfit(command));
+    if (unfit !== null) return lineRefused(unfit, this.now());
+    // Only edition 1 gets here with a command that exceeds a limit.
+    const beyond = this.edition === FIRST_EDITION ? this.#beyondLimit(command) : null;
+    const { refused } = this.world.pd;
+    const before = this.journal.total;
+    const issued = await this.conductor.give(command, { mark });
+    const at = this.now();
+    const { pd } = this.world;
+    // PD received the command and refused it. That is its answer, so the command stays in the recording.
+    if (command.type === 'pd' && pd.refused !== null && pd.refused !== refused)
+      return this.#pdRefused(pd.refused.reason);
+    if (!issued.ok) {
+      return this.refuse(
+        issued.refusal.kind,
+        inLanguage(() => refusalWords(issued.refusal)),
+      );
+    }
+    // An upgrade command may have been recorded first.
+    const commandRecord = this.journal
+      .since(before)
+      .find(({ event }) => event.type === 'command/given' && event.command.type === command.type);
+    const record = must(commandRecord, 'the record of a command').n;
+    const line = printCommand(command);
+    const warned = beyond !== null && {
+      warning: paragraph([
+        t('Edition 1 accepts this line.'),
+        t('Later editions refuse it: {reason}', { reason: beyond.reason }),
+      ]),
+    };
+    return { ok: true, kind: 'command', line, command, record, op: issued.op, at, ...warned };
+  }
+
+  /** Returns the reason that the command must not reach the cluster, or null if it may. */
+  #unfit(command: Command): Refused | null {
+    const forbidden =
+      this.#supervisor?.hasBegun === true ? this.#supervisor.refusal(command) : null;
+    if (forbidden !== null) return refuse(forbidden, 'challenge-forbids');
+    const problem =
+      this.#gate.problem(command, this.conductor.commands) ?? this.#nothingHeld(command);
+    return problem ?? (this.edition === FIRST_EDITION ? null : this.#beyondLimit(command));
+  }
+
+  /** The simulation cannot look into a client, so it would record a `continue` that does nothing. */
+  #nothingHeld(command: Command): Refused | null {
+    if (command.type !== 'continue-commit') return null;
+    const { client } = command;
+    const { clients, nodes, transactions } = this.world;
+    if (clients[client] === undefined || nodes[client]?.status !== 'up') return null;
+    if (transactions.list.some((txn) => txn.client === client && txn.heldAt)) return null;
+    const reason = t(
+      '{client} has no held commit. Use commit --step, and wait until it stops at a step.',
+      { client },
+    );
+    return refuse(reason, 'no-held-commit');
+  }
+
+  #beyondLimit(command: Command): Refused | null {
+    return limitProblem(command, Object.keys(this.world.regions).length);
+  }
+
+  /** Advances virtual time by this much. */
+  pass(micros: Micros): Promise<void> {
+    return this.waits.finish<void>(() => ({ type: 'duration', micros, answer: () => undefined }));
+  }
+
+  step(): Promise<StepAnswer> {
+    return this.waits.finish(() => this.beginStep((answer) => answer));
+  }
+
+  /** `move` returns false if nothing can happen any more. */
+  async beginStep<Answer>(
+    answerOf: (step: StepAnswer, isCanceled: boolean) => Answer,
+    move = (): Promise<boolean> | boolean => this.conductor.step(),
+  ): Promise<StartedCall<Answer>> {
+    if (this.upstream !== null)
+      return answered(answerOf({ moved: await this.upstream.step(), at: this.now() }, false));
+    let moved = false;
+    return {
+      type: 'step',
+      take: async () => void (moved = await move()),
+      answer: (isCanceled) => answerOf({ moved, at: this.now() }, isCanceled),
+    };
+  }
+
+  /** Evaluates an expression against the current state. */
+  evaluate(expression: string): Evaluation {
+    return this.#parts().evaluateText(expression, this.#vocabulary);
+  }
+
+  /** Binds a value to a name, such as `$term`, for use in later expressions. */
+  bind(name: string, value: Value): void {
+    assert(/^\$[A-Za-z]\w*$/.test(name), 'a bound name begins with $');
+    // V8 keeps a closure that is assigned directly to a property in its old generation, and the whole lab with it.
+    const read = (): Value => value;
+    this.#bound[name] = read;
+  }
+
+  /** Parses a condition for a caller that advances time itself. Returns an error message if it is invalid. */
+  goal(expression: unknown, within: number | string | undefined): Goal | string {
+    const { readGoal } = this.#parts();
+    return readGoal(expression, { vocabulary: this.#vocabulary, now: this.conductor.now, within });
+  }
+
+  /** Moves time until the expression holds. */
+  until(expression: string, options: UntilOptions = {}): Promise<UntilAnswer> {
+    return this.waits.finish(() => this.beginUntil(expression, options.within));
+  }
+
+  beginUntil(expression: unknown, within: number | string | undefined): StartedCall<UntilAnswer> {
+    const goal = this.goal(expression, within);
+    return typeof goal === 'string'
+      ? answered({ met: false, kind: 'bad-expression', at: this.now(), why: goal })
+      : { type: 'condition', goal, answer: () => goal.answer(this.now()) };
+  }
+
+  /** Whether the lab has nothing left to wait for. A caller may know of calls that have yet to reach it. */
+  idle(hasOpenCalls = false): IdleAnswer {
+    if (hasOpenCalls || this.#waiting > 0 || !this.waits.isEmpty)
+      return {
+        idle: false,
+        why: t('A command is still running, or a condition is still waiting.'),
+      };
+    const [open, ...others] = openOperations(this.world);
+    if (open === undefined) return { idle: true };
+    const why = t(
+      'Operation {op} of {client} has no answer yet{more, plural, =0 {} other { (and {more} more)}}.',
+      { op: open.op, client: open.client, more: others.length },
+    );
+    return { idle: false, why };
+  }
+
+  /** The recording with its hash, as canonical JSON text. */
+  export(): string {
+    return writeRecording(this.conductor.recording(), this.hash());
+  }
+
+  /** Returns the progress and cancellation hooks for a replay that starts now. */
+  watcher() {
+    const cancelled = this.#cancelled;
+    return { onProgress: this.#options.onLinking, isCanceled: () => this.#cancelled !== cancelled };
+  }
+
+  /** Returns the current data from which figures are drawn. */
+  figureRun(): FigureRun {
+    const records = this.journal.since(0).filter(isDrawnFrom);
+    return { world: this.world, records, now: this.conductor.now };
+  }
+
+  names(): ConsoleNames {
+    return { value: (expression) => this.#nameMeant(expression), ...consoleNamesIn(this.world) };
+  }
+
+  /** Resolves an expression to a name, as in `kill {leader('r1')}`. The recording holds the name. */
+  #nameMeant(expression: string): NameMeant {
+    const parsed = parseExpression(expression, this.#vocabulary);
+    const result = parsed.ok ? evaluate(parsed.expression, this.#vocabulary) : parsed;
+    if (!result.ok) return { problem: mistakeWords(result.problem.mistake) };
+    const { value } = result;
+    if (typeof value === 'string' || typeof value === 'number') return { text: `${value}` };
+    return { problem: t('`{expression}` has no name as its value right now.', { expression }) };
+  }
+}

@@ -1,0 +1,45 @@
+// Advances time until the clients have done all that they can, and no longer. (determinism.md#settling)
+
+import { isSettled } from '../../projections/topics/clients/client-status.ts';
+import { TIME_MAX } from '../../sim/recording.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { WITHIN } from '../conditions/goal.ts';
+import type { LabCore } from './lab-core.ts';
+import { answered, type StartedCall } from './waits.ts';
+
+/** This is one window at the default latency, so polling costs the workers no extra round. Scripts' hashes depend on it. */
+const POLL_INTERVAL: Micros = 20_000;
+
+type SettleEnd = 'done' | 'timed-out' | 'canceled';
+
+interface Settling {
+  readonly within?: Micros;
+  readonly isDone?: () => boolean;
+}
+
+export function beginSettle<Answer>(
+  lab: LabCore,
+  { within = WITHIN, isDone = () => isSettled(lab.world) }: Settling,
+  answerOf: (end: SettleEnd) => Answer,
+): StartedCall<Answer> {
+  const limit = Math.min(lab.conductor.now + within, TIME_MAX);
+  const repeats = (): boolean => lab.conductor.now < limit && !isDone();
+  const answer = (isCanceled: boolean): Answer =>
+    answerOf(isCanceled ? 'canceled' : isDone() ? 'done' : 'timed-out');
+  return repeats()
+    ? { type: 'duration', micros: Math.min(POLL_INTERVAL, within), repeats, answer }
+    : answered(answer(false));
+}
+
+/** Settles for a caller that is already inside `serve`, or whose lab follows a playground. Returns false on timeout. */
+export async function settleInTurn(
+  lab: LabCore,
+  within: Micros = WITHIN,
+  isDone = (): boolean => isSettled(lab.world),
+): Promise<boolean> {
+  const begun = beginSettle(lab, { within, isDone }, (end) => end === 'done');
+  if (begun.type !== 'duration' || lab.upstream !== null) return lab.waits.finish(() => begun);
+  do await lab.conductor.advance(lab.conductor.now + begun.micros);
+  while (begun.repeats?.() === true);
+  return begun.answer(false);
+}

@@ -1,0 +1,214 @@
+// Manages everything that waits for virtual time: conditions, durations, single steps and client requests. Time advances
+// for all of them together, and stops as soon as one ends. (determinism.md#single-steps)
+
+import { t } from '../../language/translate.ts';
+import type { Conductor } from '../../sim/conductor.ts';
+import { TIME_MAX } from '../../sim/recording.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import type { Goal } from '../conditions/goal.ts';
+import type { Upstream } from '../recording/feed.ts';
+
+/** `answer` is called at the instant at which the wait ends. */
+export type TimeWait<Answer> = { answer(isCanceled: boolean): Answer } &
+  /** A `part` is one of several requests for one batch. */
+  (
+    | { readonly type: 'condition' | 'request' | 'part'; readonly goal: Goal }
+    /** The duration starts over for as long as `repeats` answers true at its end. */
+    | { readonly type: 'duration'; readonly micros: Micros; repeats?(): boolean }
+    /** `take` moves time no further than the next input. */
+    | { readonly type: 'step'; take(): Promise<void> }
+  );
+
+/** The state of a call after it has done all that it can without advancing time. `again` means that it must be retried. */
+export type StartedCall<Answer> =
+  | TimeWait<Answer>
+  | { readonly type: 'answered'; readonly answer: Answer }
+  | { readonly type: 'again' };
+
+export const answered = <Answer>(answer: Answer): StartedCall<Answer> => ({
+  type: 'answered',
+  answer,
+});
+
+interface WaitingLab {
+  readonly conductor: Conductor;
+  readonly upstream: Upstream | null;
+  serve<T>(work: () => Promise<T>): Promise<T>;
+}
+
+interface Pending {
+  readonly wait: TimeWait<unknown>;
+  readonly end: () => void;
+  /** A duration gets its limit when time first moves for it, because a frame may still be under way before that. */
+  limit: Micros;
+  isCanceled: boolean;
+  isTaken: boolean;
+}
+
+/** How many inputs run before another call gets its turn. */
+const SLICE = 256;
+
+export class Waits {
+  /** Whether an expression has read `now` since the conditions were last checked. */
+  wasClockRead = false;
+  readonly #lab: WaitingLab;
+  readonly #pending = new Set<Pending>();
+  /**
+   * The parts of a batch take turns, one slice each, and only the last two to start or have a turn can end. A batch may
+   * therefore finish a few inputs after its last request, and programs' hashes depend on how many.
+   */
+  #lastParts: readonly Pending[] = [];
+  #ended = 0;
+  #isInSlice = false;
+
+  constructor(lab: WaitingLab) {
+    this.#lab = lab;
+  }
+
+  get isEmpty(): boolean {
+    return this.#pending.size === 0;
+  }
+
+  /** Whether frames must not advance time, because they could overshoot the instant that a caller is waiting for. */
+  get ownsTime(): boolean {
+    return [...this.#pending].some(({ wait }) => wait.type !== 'request' && wait.type !== 'part');
+  }
+
+  /** Registers a wait without advancing time. If the wait is already over, `onEnd` is called immediately. */
+  add<Answer>(wait: TimeWait<Answer>, onEnd: (answer: Answer) => void): void {
+    const pending: Pending = {
+      wait,
+      end: () => onEnd(wait.answer(pending.isCanceled)),
+      limit: 'goal' in wait ? wait.goal.limit : Infinity,
+      isCanceled: false,
+      isTaken: false,
+    };
+    if (wait.type === 'part') this.#lastParts = [pending];
+    if (this.#isOver(pending)) pending.end();
+    else this.#pending.add(pending);
+  }
+
+  /** Runs a call to completion, for a caller that does one thing at a time. */
+  async finish<Answer>(
+    begin: () => StartedCall<Answer> | Promise<StartedCall<Answer>>,
+  ): Promise<Answer> {
+    const beginning = begin();
+    const begun = beginning instanceof Promise ? await beginning : beginning;
+    if (begun.type === 'again') return this.finish(begin);
+    if (begun.type === 'answered') return begun.answer;
+    const answers: Answer[] = [];
+    this.add(begun, (answer) => answers.push(answer));
+    while (answers.length === 0) await this.move();
+    return answers[0] as Answer;
+  }
+
+  /** Moves time until at least one wait has ended. */
+  async move(): Promise<void> {
+    const ended = this.#ended;
+    const goesOn = (): boolean => this.#ended === ended && !this.isEmpty;
+    const mayMove = (): boolean => {
+      this.#startDurations();
+      this.sweep();
+      return goesOn();
+    };
+    try {
+      while (goesOn()) {
+        const { upstream } = this.#lab;
+        if (upstream === null) await this.#lab.serve(async () => mayMove() && this.#slice());
+        else if (mayMove()) await upstream.more();
+      }
+    } catch (error) {
+      this.cancel();
+      throw error;
+    }
+  }
+
+  /** Ends the waits that are over, oldest first. A slice that is under way does this when it stops. */
+  sweep(): void {
+    if (this.#isInSlice) return;
+    for (const pending of this.#pending) {
+      const { wait } = pending;
+      const mayEnd = wait.type !== 'part' || this.#lastParts.includes(pending);
+      if (mayEnd && this.#isOver(pending) && !this.#repeat(pending)) pending.isCanceled = false;
+      else if (!pending.isCanceled) continue;
+      else if ('goal' in wait) wait.goal.end('canceled', t('You stopped waiting.'));
+      this.#pending.delete(pending);
+      this.#ended += 1;
+      pending.end();
+    }
+  }
+
+  cancel(): void {
+    for (const pending of this.#pending) pending.isCanceled = true;
+    this.sweep();
+  }
+
+  #repeat(pending: Pending): boolean {
+    const { wait } = pending;
+    if (wait.type !== 'duration' || wait.repeats?.() !== true) return false;
+    pending.limit = Math.min(this.#lab.conductor.now + wait.micros, TIME_MAX);
+    return true;
+  }
+
+  #startDurations(): void {
+    for (const pending of this.#pending)
+      if (pending.wait.type === 'duration' && pending.limit === Infinity)
+        pending.limit = Math.min(this.#lab.conductor.now + pending.wait.micros, TIME_MAX);
+  }
+
+  #isOver({ wait, limit, isTaken }: Pending): boolean {
+    const { conductor, upstream } = this.#lab;
+    const { now } = conductor;
+    // At the end of time, no later limit can be reached.
+    if ('goal' in wait) return wait.goal.lookAt(now < TIME_MAX ? now : Infinity);
+    if (wait.type === 'step') return isTaken;
+    // A duration includes the inputs of its last instant.
+    return now >= limit && (upstream !== null || (conductor.nextAt() ?? Infinity) > limit);
+  }
+
+  async #slice(): Promise<void> {
+    const { conductor } = this.#lab;
+    const all = [...this.#pending];
+    const limit = all.reduce((first, pending) => Math.min(first, pending.limit), Infinity);
+    const part = this.#nextPart(all);
+    const watched = all.filter((pending) => pending.wait.type !== 'part' || pending === part);
+    const goals = watched.flatMap(({ wait }) => ('goal' in wait ? [wait.goal] : []));
+    const step = all.find(({ wait }) => wait.type === 'step');
+    this.#isInSlice = true;
+    try {
+      if (step?.wait.type === 'step' && (conductor.nextAt() ?? 0) <= limit) {
+        await step.wait.take();
+        step.isTaken = true;
+      } else await (goals.length === 0 ? conductor.advance(limit) : this.#watch(goals, limit));
+    } finally {
+      this.#isInSlice = false;
+    }
+    this.sweep();
+  }
+
+  #nextPart(all: readonly Pending[]): Pending | null {
+    const part = all.find(({ wait }) => wait.type === 'part');
+    if (part === undefined) return null;
+    this.#pending.delete(part);
+    this.#pending.add(part);
+    this.#lastParts = [...this.#lastParts.slice(-1), part];
+    return part;
+  }
+
+  /** Runs some inputs, one at a time. Most of them leave no record, and then only the clock can change a condition. */
+  async #watch(goals: readonly Goal[], limit: Micros): Promise<void> {
+    const { conductor } = this.#lab;
+    const { size } = this.#pending;
+    let left = SLICE;
+    let seen = -1;
+    const isUnchanged = (): boolean => seen === conductor.records && !this.wasClockRead;
+    const isSettled = (): boolean => {
+      if (isUnchanged()) return false;
+      seen = conductor.records;
+      this.wasClockRead = false;
+      return goals.some((goal) => goal.look());
+    };
+    const stop = (): boolean => isSettled() || --left === 0 || this.#pending.size !== size;
+    await conductor.advance(limit, stop, 'input', isUnchanged);
+  }
+}

@@ -1,0 +1,138 @@
+// Implements the console commands that explain a run, such as `why` and `trace`. This code is kept separate because it
+// is large and lessons can play without it.
+
+import { paragraph, t } from '../../language/translate.ts';
+import type { WhySubject } from '../../projections/explanations/why/answer/subject.ts';
+import type { World } from '../../projections/state/world.ts';
+import { mapRegions } from '../../projections/topics/cluster/region-map.ts';
+import { figureText } from '../../projections/pictures/figures/figure-text.ts';
+import { insideOf, insideText } from '../../projections/pictures/inside/inside.ts';
+import {
+  explainTrace,
+  explainedTraceText,
+  type TraceSubject,
+} from '../../projections/explanations/why/explained-trace.ts';
+import { why, whyText } from '../../projections/explanations/why/why.ts';
+import { narrateBottleneck } from '../../projections/explanations/narrator/bottlenecks.ts';
+import { bottleneckOf } from '../../projections/topics/traffic/bottleneck.ts';
+import { measureTraffic } from '../../projections/topics/traffic/measure.ts';
+import { trafficText } from '../../projections/topics/traffic/traffic-text.ts';
+import { comparisonText } from '../compare/compare-text.ts';
+import { compareTransfer, type TransferToCompare } from '../compare/compare.ts';
+import { lookInside } from './look-inside.ts';
+import { withProgress } from '../core/replay-progress.ts';
+import { queryOf } from './why-context.ts';
+import { answerWhatIf } from '../what-if/what-if.ts';
+import { newestSubject } from '../../projections/topics/trace/newest-subject.ts';
+import type { LabCore } from '../core/lab-core.ts';
+import type { RunAnswer } from '../verbs/answers.ts';
+import { lineRefused } from '../verbs/refusals.ts';
+import type { LineAction, WhatIfChange } from '../verbs/verb.ts';
+
+type Question = LineAction & {
+  type: 'why' | 'trace' | 'traffic' | 'figure' | 'inside' | 'compare' | 'what-if';
+};
+
+export async function runExplainAction(lab: LabCore, action: Question): Promise<RunAnswer> {
+  const at = lab.now();
+  switch (action.type) {
+    case 'why': {
+      const subject = subjectIn(lab.world, action.subject);
+      const asked = queryOf(lab.world, lab.journal, lab.conductor.now);
+      const answer = why({ ...asked, firstEdition: lab.conductor.recording().edition }, subject);
+      return { ok: true, kind: 'text', text: whyText(answer), look: { type: 'why', answer }, at };
+    }
+    case 'trace':
+      return trace(lab, action.subject);
+    case 'traffic':
+      return traffic(lab, action.seconds);
+    case 'figure':
+      return { ok: true, kind: 'text', text: figureAnswer(lab, action), look: action, at };
+    case 'inside':
+      return inside(lab, action);
+    case 'compare':
+      return compare(lab, action.transfer);
+    case 'what-if':
+      return whatIf(lab, action.change);
+  }
+}
+
+function subjectIn(world: World, subject: WhySubject | null): WhySubject {
+  if (subject === null) return newestSubject(world, []) ?? { type: 'client', client: 'c1' };
+  // `why KEY` accepts any key, so `traffic` refers to the workloads only while some are running.
+  const isKey = subject.type === 'traffic' && world.traffic.demand.rate === 0;
+  return isKey ? { type: 'key', key: 'traffic' } : subject;
+}
+
+function trace(lab: LabCore, subject: TraceSubject): RunAnswer {
+  const at = lab.now();
+  const found = explainTrace(queryOf(lab.world, lab.journal, lab.conductor.now), subject);
+  if (found !== null)
+    return {
+      ok: true,
+      kind: 'text',
+      text: explainedTraceText(found),
+      look: { type: 'trace', subject, ...found },
+      at,
+    };
+  const text =
+    subject.type === 'operation'
+      ? t('Operation {op} is unknown. It never existed, or it is too old to be kept.', {
+          op: subject.op,
+        })
+      : t('Transaction {txn} is unknown. It never began, or it is too old to be kept.', {
+          txn: subject.name,
+        });
+  return { ok: true, kind: 'text', text, at };
+}
+
+function traffic(lab: LabCore, seconds: number): RunAnswer {
+  const { world } = lab;
+  const measure = measureTraffic(world, seconds);
+  const bottleneck = bottleneckOf(world);
+  const diagnosis = narrateBottleneck(world, bottleneck);
+  const text = trafficText(
+    world,
+    measure,
+    diagnosis && paragraph([diagnosis.what, diagnosis.then]),
+  );
+  return {
+    ok: true,
+    kind: 'text',
+    text,
+    look: { type: 'traffic', measure, bottleneck },
+    at: lab.now(),
+  };
+}
+
+function figureAnswer(lab: LabCore, { name, region }: LineAction & { type: 'figure' }): string {
+  const ask = { region: region ?? mapRegions(lab.world)[0]?.id ?? 1, show: [], highlight: [] };
+  return figureText(name, lab.figureRun(), ask, false).join('\n');
+}
+
+async function inside(lab: LabCore, action: LineAction & { type: 'inside' }): Promise<RunAnswer> {
+  const { world } = lab;
+  const held = mapRegions(world).find(({ id }) => world.replicas[action.store]?.[id]);
+  const result = { ...action, region: action.region ?? held?.id ?? 1 };
+  const text = insideText(insideOf(world, await lookInside(lab, result)));
+  return { ok: true, kind: 'text', text, look: result, at: lab.now() };
+}
+
+async function compare(lab: LabCore, transfer: TransferToCompare): Promise<RunAnswer> {
+  const comparison = await compareTransfer(lab.world.settings, transfer);
+  if (typeof comparison === 'string') return lab.refuse('cannot-compare', comparison);
+  const result = { type: 'comparison', comparison } as const;
+  return { ok: true, kind: 'text', text: comparisonText(comparison), look: result, at: lab.now() };
+}
+
+async function whatIf(lab: LabCore, change: WhatIfChange | null): Promise<RunAnswer> {
+  const of = lab.conductor.now;
+  const answer = await withProgress(lab.watcher(), (report) =>
+    answerWhatIf(lab.conductor.recording(), change, (share) =>
+      report({ done: share * of, of, comparing: true }),
+    ),
+  );
+  if (answer === null) return lab.refuse('canceled', t('You stopped waiting for the comparison.'));
+  if (!answer.ok) return lineRefused(answer, lab.now());
+  return { ok: true, kind: 'text', text: answer.text, at: lab.now() };
+}

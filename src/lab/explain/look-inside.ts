@@ -1,0 +1,39 @@
+// Reads a replica's disk contents, now or at a past moment, for the `inside` command. It changes nothing and is not
+// recorded.
+
+import {
+  replicaDisk,
+  type ReplicaQuery,
+  type ReplicaDisk,
+} from '../../projections/pictures/inside/replica-disk.ts';
+import type { Conductor } from '../../sim/conductor.ts';
+import { DiskInspector, type InspectorOptions } from '../../sim/disk-inspector.ts';
+import type { Cut } from '../../sim/replay.ts';
+import type { LabCore } from '../core/lab-core.ts';
+
+/** Each history has its own conductor, and therefore its own inspector. */
+const inspectors = new WeakMap<Conductor, DiskInspector>();
+
+/** A host that keeps savepoints passes them here before its first inspection. */
+export function inspectorOf({ conductor }: LabCore, options?: InspectorOptions): DiskInspector {
+  const inspector = inspectors.get(conductor) ?? new DiskInspector(options);
+  inspectors.set(conductor, inspector);
+  return inspector;
+}
+
+export async function lookInside(
+  lab: LabCore,
+  asked: ReplicaQuery,
+  cut: Cut | null = null,
+): Promise<ReplicaDisk> {
+  const inspector = inspectorOf(lab);
+  // A recording is complete only between two calls, because a command is recorded before it is carried out.
+  const { recording, isPast } = await lab.serve(() => {
+    const { conductor } = lab;
+    const { at = Infinity, records = null } = cut ?? {};
+    const isEarlier =
+      at === conductor.now ? (records ?? Infinity) < conductor.records : at < conductor.now;
+    return { recording: conductor.recording(), isPast: isEarlier };
+  });
+  return replicaDisk(await inspector.inspect(recording, isPast ? cut : null, asked.store), asked);
+}

@@ -1,0 +1,25 @@
+// Builds the context for a `why` query from a lab's state. A lab has no judges (invariant checkers), so they are run only
+// if something could have violated an invariant.
+
+import type { World } from '../../projections/state/world.ts';
+import { lastCommand, type Query } from '../../projections/topics/journal/search.ts';
+import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import type { JournalTail } from '../conditions/journal-tail.ts';
+import { faultOf } from '../../sim/commands/all.ts';
+
+export function queryOf(world: World, journal: JournalTail, now: Micros): Query {
+  const asked = { world, records: journal, now };
+  const isAtRisk =
+    (world.cluster.broken ?? []).length > 0 ||
+    lastCommand(
+      asked,
+      world.at,
+      (command) =>
+        ['rule', 'clock'].includes(faultOf(command)?.kind ?? '') ||
+        (command.type === 'disk' && command.fault.type === 'lying'),
+    ) !== null;
+  // The judges need the journal from its first record.
+  if (!isAtRisk || journal.first > 0) return asked;
+  return { ...asked, violations: new InvariantMonitor().observe(journal.since(0)) };
+}

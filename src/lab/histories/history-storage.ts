@@ -1,0 +1,165 @@
+// Stores a cluster's histories (alternative timelines), each as a metadata row and a text. A branch stores only its own
+// commands, plus the number of its parent's commands that precede them.
+
+import { t } from '../../language/translate.ts';
+import type { Recording, TimedCommand } from '../../sim/recording.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { readRecording, refuse, type Read } from '../recording/recording-format.ts';
+
+interface HistoryFields {
+  readonly key: string;
+  /** When it was first stored, in milliseconds since 1970. */
+  readonly kept: number;
+  /** The number shown to the user. A row has none until the storage is next changed. */
+  readonly number?: number;
+  readonly name?: string;
+  /** The generation of disks in which it runs, or last ran. */
+  readonly generation?: number;
+  /** The parent history, and the number of its commands that this one begins with. */
+  readonly parent?: { readonly key: string; readonly commands: number };
+  /** The instant at which it branched off, and the line of the command that began it. */
+  readonly from?: Micros;
+  readonly line?: string;
+  /** Set if Undo left this history behind, to the line of the command that was undone. */
+  readonly undone?: string;
+  /** The journal's hash at its end. */
+  readonly hash?: string;
+}
+
+/** `original` is the file or link that the cluster was opened from, if that replays differently here. */
+export type StoredHistory = HistoryFields &
+  (
+    | { readonly kind: 'earlier' | 'original'; readonly commands: number; readonly until: Micros }
+    | { readonly kind: 'unreadable'; readonly problem: string }
+  );
+
+export type NumberedHistory = StoredHistory & { readonly number: number };
+
+/** One cluster's history storage, within one transaction. */
+export interface HistoryStorage {
+  rows(): Promise<readonly StoredHistory[]>;
+  text(key: string): Promise<string | null>;
+  /** If `text` is omitted, the stored text is unchanged. */
+  put(row: StoredHistory, text?: string): Promise<void>;
+  delete(key: string): Promise<void>;
+}
+
+/** Runs `work` as one transaction. It must not await anything but the storage. */
+export type WithStorage = <T>(
+  mode: 'read' | 'write',
+  work: (storage: HistoryStorage) => Promise<T>,
+) => Promise<T>;
+
+export function memoryStorage(): WithStorage {
+  const rows = new Map<string, StoredHistory>();
+  const texts = new Map<string, string>();
+  const storage: HistoryStorage = {
+    rows: async () => [...rows.values()],
+    text: async (key) => texts.get(key) ?? null,
+    async put(row, text) {
+      rows.set(row.key, row);
+      if (text !== undefined) texts.set(row.key, text);
+    },
+    async delete(key) {
+      rows.delete(key);
+      texts.delete(key);
+    },
+  };
+  return (_mode, work) => work(storage);
+}
+
+export const nextNumber = (rows: readonly StoredHistory[]): number =>
+  Math.max(0, ...rows.map(({ number }) => number ?? 0)) + 1;
+
+/** Returns all rows, sorted by number. Unnumbered rows get the next numbers, oldest first. */
+export async function numberedRows(storage: HistoryStorage): Promise<NumberedHistory[]> {
+  const rows = (await storage.rows()).toSorted((a, b) => a.kept - b.kept);
+  let next = nextNumber(rows);
+  return rows
+    .map((row) => ({ ...row, number: row.number ?? next++ }))
+    .toSorted((a, b) => a.number - b.number);
+}
+
+/** Like `numberedRows`, but also stores the new numbers so that they survive the next change. */
+export async function fixNumbers(storage: HistoryStorage): Promise<NumberedHistory[]> {
+  const missing = (await storage.rows()).filter(({ number }) => number === undefined);
+  const rows = await numberedRows(storage);
+  for (const row of rows) if (missing.some(({ key }) => key === row.key)) await storage.put(row);
+  return rows;
+}
+
+/** Stores a history up to the end of `recording`. */
+export async function putRecording(
+  storage: HistoryStorage,
+  { hash: _outdated, ...row }: NumberedHistory,
+  recording: Recording,
+  hash: string | null,
+): Promise<NumberedHistory> {
+  const { commands, end } = recording;
+  const own =
+    row.parent === undefined ? recording : { commands: commands.slice(row.parent.commands), end };
+  const stored = {
+    ...row,
+    kind: 'earlier' as const,
+    commands: commands.length,
+    until: end?.at ?? 0,
+    ...(hash !== null && { hash }),
+  };
+  await storage.put(stored, JSON.stringify(own));
+  return stored;
+}
+
+type Own = { readonly commands: readonly TimedCommand[] };
+
+async function ownOf(storage: HistoryStorage, key: string): Promise<Own | null> {
+  try {
+    const own = JSON.parse((await storage.text(key)) ?? '') as Partial<Own> | null;
+    return Array.isArray(own?.commands) ? (own as Own) : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Prepends a parent's shared commands to its child's, and fills in any other fields from the parent. */
+const joined = (parent: Own, shared: number, child: Own): Own => ({
+  ...parent,
+  ...child,
+  commands: [...parent.commands.slice(0, Math.max(0, shared)), ...child.commands],
+});
+
+/** Reassembles a history's full recording, and validates it like an imported one. */
+export async function recordingOn(
+  storage: HistoryStorage,
+  key: string,
+): Promise<Read<{ readonly recording: Recording }>> {
+  const rows = new Map((await storage.rows()).map((row) => [row.key, row]));
+  let parent = rows.get(key)?.parent;
+  let whole = await ownOf(storage, key);
+  while (parent !== undefined && whole !== null) {
+    const row = rows.get(parent.key);
+    // Guards against cycles in damaged rows.
+    rows.delete(parent.key);
+    const own = row === undefined ? null : await ownOf(storage, row.key);
+    const above = row?.parent?.commands ?? 0;
+    whole = own === null ? null : joined(own, parent.commands - above, whole);
+    parent = row?.parent && { key: row.parent.key, commands: Math.min(above, parent.commands) };
+  }
+  return whole === null
+    ? refuse(t('Its stored commands cannot be read.'), 'damaged-data')
+    : readRecording(whole);
+}
+
+/** Deletes a history. Those that branch from it first take over the commands that they share with it. */
+export async function removeFrom(storage: HistoryStorage, key: string): Promise<void> {
+  const rows = await fixNumbers(storage);
+  const above = rows.find((row) => row.key === key)?.parent;
+  const gone = await ownOf(storage, key);
+  for (const { parent, ...child } of rows) {
+    const own = parent?.key === key ? await ownOf(storage, child.key) : null;
+    if (parent === undefined || own === null || gone === null) continue;
+    const text = JSON.stringify(joined(gone, parent.commands - (above?.commands ?? 0), own));
+    const next = above && { key: above.key, commands: Math.min(above.commands, parent.commands) };
+    await storage.put({ ...child, ...(next && { parent: next }) }, text);
+  }
+  await storage.delete(key);
+}

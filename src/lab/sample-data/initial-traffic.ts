@@ -1,0 +1,24 @@
+// Prepares the initial cluster for the Traffic page by writing its keys and starting the workload.
+
+import { PEOPLE } from '../../base/people.ts';
+import { FIRST_TRAFFIC } from '../../projections/topics/traffic/traffic-cluster.ts';
+import type { ClusterStart, Recording } from '../../sim/recording.ts';
+import { SECOND } from '../../tikv/ids.ts';
+import { filledBy } from './sample-writes.ts';
+import { KEYS_MAX } from '../syntax/argument-limits.ts';
+
+/** The names are not samples, so no action converts them to transactional keys. */
+export async function firstTraffic(plan: ClusterStart): Promise<Recording> {
+  const pairs = PEOPLE.map((name) => [name, '100'] as const);
+  const batches = [pairs.slice(0, KEYS_MAX), pairs.slice(KEYS_MAX)];
+  const puts = batches.map((batch) => ({ type: 'batch-put', pairs: batch }) as const);
+  const conductor = await filledBy(plan, puts, 'setup');
+  // Traffic is counted in whole seconds, so start on a boundary to avoid a partial first count.
+  await conductor.advance(Math.ceil(conductor.now / SECOND) * SECOND);
+  const start = { type: 'load', client: 'c1', load: FIRST_TRAFFIC } as const;
+  // The clients' card needs a load to show, even after the user has undone the start.
+  for (const command of [start, { type: 'load-stop', client: 'c1' } as const])
+    await conductor.give(command, { mark: { role: 'setup', isOpening: true } });
+  await conductor.give(start);
+  return conductor.recording();
+}

@@ -1,0 +1,85 @@
+// Runs a new cluster up to the state in which the page first shows it.
+
+import { Conductor } from '../../sim/conductor.ts';
+import { memoryHosts } from '../../sim/memory-hosts.ts';
+import type { ClusterStart, Recording } from '../../sim/recording.ts';
+import { replayOn } from '../../sim/replay.ts';
+import type { ClientRequest } from '../../tikv/client/request.ts';
+import type { Micros } from '../../tikv/ids.ts';
+
+/** An `empty` cluster runs until just before something happens. The others have a leader and data. */
+export type Opening = 'empty' | 'samples' | 'traffic';
+
+export async function runOpening(conductor: Conductor, opening: Opening): Promise<void> {
+  const plan = conductor.recording();
+  if (opening === 'empty') return void (await conductor.advance(await openingInstant(plan)));
+  const record =
+    opening === 'samples' ? firstWrites : (await import('./initial-traffic.ts')).firstTraffic;
+  await replayOn(conductor, await record(plan), {});
+}
+
+/** The sample keys that a new user sees. They are raw, so that each write is one log entry. */
+const FIRST_WRITES = { ann: '100', bob: '70', joe: '30' } as const;
+const ANSWERED_WITHIN: Micros = 10_000_000;
+/** This long after the last answer, every store has applied the write. */
+const SETTLED: Micros = 600_000;
+
+/** Writes the sample keys in an in-memory cluster, and returns its recording. */
+export async function firstWrites(plan: ClusterStart): Promise<Recording> {
+  const puts = Object.entries(FIRST_WRITES).map(([key, value]): ClientRequest => ({
+    type: 'put',
+    key,
+    value,
+  }));
+  return (await filledBy(plan, puts, 'sample')).recording();
+}
+
+/** Starts an in-memory cluster and runs these requests on it, one after another. */
+export async function filledBy(
+  { edition, seed, cluster }: ClusterStart,
+  requests: readonly ClientRequest[],
+  role: 'sample' | 'setup',
+): Promise<Conductor> {
+  let ended = 0;
+  const conductor = await Conductor.start({
+    edition,
+    seed,
+    cluster,
+    hosts: memoryHosts(),
+    onRecords: (records) => {
+      ended += records.filter(({ event }) => event.type === 'client/op-ended').length;
+    },
+  });
+  for (const [i, request] of requests.entries()) {
+    await conductor.give(
+      { type: 'request', client: 'c1', request },
+      { mark: { role, isOpening: true } },
+    );
+    await conductor.advance(conductor.now + ANSWERED_WITHIN, () => ended > i);
+  }
+  await conductor.advance(conductor.now + SETTLED);
+  return conductor;
+}
+
+/** How long before the first election timeout a new cluster is first shown. */
+const BEFORE_TIMEOUT: Micros = 150_000;
+const OPENING_AT_MOST: Micros = 10_000_000;
+
+/** Returns a time shortly before the cluster's first election, found by running it in memory. */
+async function openingInstant({ edition, seed, cluster }: ClusterStart): Promise<Micros> {
+  let first: Micros | null = null;
+  const conductor = await Conductor.start({
+    edition,
+    seed,
+    cluster,
+    hosts: memoryHosts(),
+    onRecords: (records) => {
+      first ??= records.find(({ event }) => isCampaign(event.type))?.at ?? null;
+    },
+  });
+  await conductor.advance(OPENING_AT_MOST, () => first !== null);
+  return Math.max(0, (first ?? 0) - BEFORE_TIMEOUT);
+}
+
+const isCampaign = (type: string): boolean =>
+  type === 'raft/became-pre-candidate' || type === 'raft/became-candidate';

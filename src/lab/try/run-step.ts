@@ -1,0 +1,99 @@
+// Issues the requests for one step of a transaction, and then advances time until the clients have settled.
+
+import type { Bytes } from '../../base/bytes.ts';
+import { pdObstacle, regionObstacle } from '../../projections/explanations/actions/obstacles.ts';
+import type { ActionPlan } from '../../projections/explanations/actions/offer.ts';
+import { operatorOn } from '../../projections/state/pd.ts';
+import { operation, replicasOf } from '../../projections/topics/cluster/selectors.ts';
+import { canServe } from '../../projections/topics/cluster/store-status.ts';
+import { leaderOfKey, regionOfKey } from '../../projections/topics/transactions/key-lookup.ts';
+import type { Command } from '../../sim/command.ts';
+import type { Mark, StepMark } from '../../sim/mark.ts';
+import type { ClientOutcome } from '../../tikv/client/request.ts';
+import { storeNode, type Micros } from '../../tikv/ids.ts';
+import { encodeKey } from '../../tikv/mvcc/key.ts';
+import type { AdminRequest } from '../../tikv/raftstore/admin-command.ts';
+import type { LabCore } from '../core/lab-core.ts';
+import { settleInTurn } from '../core/settle.ts';
+import type { RunAnswer } from '../verbs/answers.ts';
+
+/** Issues one command of the action, and throws if it is refused. */
+export type IssueCommand = (command: Command, mark: Mark) => Promise<RunAnswer & { ok: true }>;
+
+/** Long enough for an election. After that, the page shows what the step is waiting for. */
+export const STEP_WITHIN: Micros = 8_000_000;
+const SPREAD_WITHIN: Micros = 2_000_000;
+
+interface StepPlan extends Pick<ActionPlan, 'commands' | 'hint'> {
+  /** The maximum time to advance. */
+  readonly within?: Micros;
+}
+
+export async function runStep(
+  lab: LabCore,
+  { commands, hint, within = STEP_WITHIN }: StepPlan,
+  step: StepMark,
+  issue: IssueCommand,
+): Promise<RunAnswer> {
+  let answer: RunAnswer = { ok: true, kind: 'text', text: hint, at: lab.now() };
+  const limit = lab.conductor.now + within;
+  const settle = async (): Promise<ClientOutcome | null | undefined> => {
+    await settleInTurn(lab, limit - lab.conductor.now);
+    return operation(lab.world, ('op' in answer ? answer.op : null) ?? -1)?.outcome;
+  };
+  const following: Mark = { step: { ...step, follows: true } };
+  for (const [place, command] of commands.entries()) {
+    answer = await issue(command, place === 0 ? { step } : following);
+    if (command.type !== 'request') continue;
+    const { type } = command.request;
+    // A write whose lock was refused must not reach the buffer.
+    if (type === 'lock' && step.mode !== 'none' && (await settle())?.status === 'failed') break;
+    const scanned = type === 'txn-scan' && step.mode === 'lock-reads' ? await settle() : null;
+    const pairs = scanned?.status === 'ok' && 'pairs' in scanned.result ? scanned.result.pairs : [];
+    const keys = pairs.map(([key]) => key);
+    if (keys.length > 0)
+      answer = await issue({ ...command, request: { type: 'lock', keys, wait: null } }, following);
+  }
+  await settle();
+  return answer;
+}
+
+/** Tries to put two keys in separate Regions with different leaders. The step also works if that fails. */
+export async function spreadKeys(
+  lab: LabCore,
+  [left, right]: readonly [Bytes, Bytes],
+  issue: IssueCommand,
+): Promise<void> {
+  const { world } = lab;
+  const border = encodeKey(right);
+  const isKnown = (key: Bytes): boolean => {
+    const leader = world.pd.regions[regionOfKey(world, key) ?? 0]?.leader;
+    return storeNode(leader?.storeId ?? 0) === leaderOfKey(world, key);
+  };
+  const ask = async (request: AdminRequest, isDone: () => boolean): Promise<void> => {
+    const node = leaderOfKey(world, right);
+    const region = regionOfKey(world, right);
+    if (node === null || region === null || !canServe(world, node)) return;
+    await issue({ type: 'admin', node, region, request }, { role: 'setup' });
+    await settleInTurn(
+      lab,
+      SPREAD_WITHIN,
+      () =>
+        isDone() &&
+        Object.values(world.regions).every(({ region }) => !operatorOn(world.pd, region.id)) &&
+        isKnown(left) &&
+        isKnown(right),
+    );
+  };
+  if ((pdObstacle(world) ?? regionObstacle(world, border)) !== null) return;
+  const areSplit = (): boolean => regionOfKey(world, left) !== regionOfKey(world, right);
+  const areApart = (): boolean => leaderOfKey(world, left) !== leaderOfKey(world, right);
+  // PD usually moves one of the leaders by itself, and would move it back if Loom got there first.
+  await ask({ type: 'split', policy: 'usekey', keys: [border] }, () => areSplit() && areApart());
+  const other = replicasOf(world, regionOfKey(world, right) ?? 0).find(
+    ({ store }) => store !== leaderOfKey(world, left) && canServe(world, store),
+  );
+  const to = world.nodes[other?.store ?? '']?.number;
+  if (areSplit() && !areApart() && to !== undefined)
+    await ask({ type: 'transfer-leader', to }, areApart);
+}

@@ -1,0 +1,166 @@
+// @ci
+import { expect, test } from 'vitest';
+import { storyOf } from '../../projections/explanations/story/story.ts';
+import { narrate } from '../../projections/explanations/narrator/narrate.ts';
+import { openRowsOf } from '../../projections/pictures/cluster/cards.ts';
+import { packRecords, unpackRecords } from '../../sim/packed-records.ts';
+import { labOf, labOfRecording, runAll } from '../../testing/harness/drivers/lab-of.ts';
+import {
+  drawnKeys,
+  firstVisit,
+  pressNext,
+  tourNow,
+  undoNewest,
+} from '../../testing/harness/drivers/new-user.ts';
+import type { ClusterLab } from '../lab.ts';
+
+async function ask(lab: ClusterLab, line: string) {
+  await runAll(lab, [line, 'wait 5s']);
+  const outcome = lab.world.clients['c1']?.ended.at(-1)?.outcome;
+  const result = outcome?.status === 'ok' ? outcome.result : null;
+  return (
+    result &&
+    ('pairs' in result ? result.pairs.flat().join(' ') : 'value' in result && result.value)
+  );
+}
+
+test('five clicks end in a transfer that has survived a kill', async () => {
+  const lab = await firstVisit(4);
+  const pressed = [];
+  for (
+    let { step } = tourNow(lab);
+    step.type !== 'end' && lab.now() < 30_000;
+    { step } = tourNow(lab)
+  ) {
+    if ((await pressNext(lab))?.ok && 'label' in step) pressed.push(step.label);
+    await lab.pass(10_000);
+  }
+  expect(pressed).toEqual([
+    'Kill the leader',
+    'Write zoe = 100',
+    'Split the data',
+    'Move 30 from ann to zoe',
+    'Kill zoe’s leader',
+  ]);
+  expect(await ask(lab, 'read ann bob joe zoe')).toBe('ann 70 bob 70 joe 30 zoe 130');
+});
+
+test('raw ann is 100 until an action converts the samples, and again after its Undo', async () => {
+  const lab = await firstVisit(1);
+  expect(await undoNewest(lab)).toMatchObject({ kind: 'nothing-to-undo' });
+  await pressNext(lab);
+  expect(await ask(lab, 'get ann')).toBe('100');
+  const { length } = lab.conductor.commands;
+  await runAll(lab, ['try conflict', 'wait 5s']);
+  expect(drawnKeys(lab)).toEqual(['ann', 'bob', 'joe']);
+  expect(storyOf(lab.world).flatMap(({ text }) => (/Loom|setup/.test(text) ? text : []))).toEqual([
+    'Loom started c2. Loom made ann, bob and joe transactional.',
+    'Loom wrote ann, bob and joe.',
+  ]);
+  await undoNewest(lab);
+  expect(lab.conductor.commands).toHaveLength(length);
+  expect(await ask(lab, 'get ann')).toBe('100');
+});
+
+test('a conversion keeps the newest values, and leaves the visitor’s own keys alone', async () => {
+  const lab = await firstVisit(2);
+  await runAll(lab, [
+    'begin',
+    'put bob 5',
+    'commit',
+    'put mine 1',
+    'delete joe',
+    'put ann 7',
+    'try prepare',
+  ]);
+  expect(await ask(lab, 'batch-get ann bob joe mine')).toBe('mine 1');
+  expect(await ask(lab, 'read ann bob joe mine')).toBe('ann 7 bob 5');
+});
+
+test('a cluster without marks keeps its raw keys, and gets accounts with other names', async () => {
+  const lab = await labOf(3);
+  await runAll(lab, ['put ann 100', 'put bob 70', 'wait 4s', 'try move', 'wait 2s']);
+  expect(await ask(lab, 'batch-get ann bob joe zoe')).toBe('ann 100 bob 70');
+  expect(await ask(lab, 'read ann bob joe zoe')).toBe('joe 70 zoe 130');
+});
+
+test.each([
+  [['kill s1', 'kill s2'], /S1 and S2 are down, so Region 1 has no majority/],
+  [['kill pd1'], /PD/],
+  [['isolate c1'], /c1 cannot reach S\d/],
+  [['hold MsgAppend'], /could not prepare the keys.*Nothing has changed/],
+])('after %j, an action says why it cannot work, and changes nothing', async (faults, reason) => {
+  const lab = await firstVisit(3);
+  await runAll(lab, faults);
+  const before = lab.export();
+  for (const line of ['try split', 'try move', 'try conflict'])
+    expect(await lab.run(line)).toMatchObject({ ok: false, reason: expect.stringMatching(reason) });
+  expect(lab.export()).toBe(before);
+});
+
+test.each([1, 3, 7])(
+  'each action works in an empty cluster of %i stores whose client is down',
+  async (stores) => {
+    const after = async (action: string) => {
+      const lab = await labOf(5, { stores, clients: 1 });
+      await runAll(lab, ['wait 3s', 'kill c1', `try ${action}`, 'wait 5s']);
+      return lab;
+    };
+    expect(await ask(await after('write'), 'get ann')).toBe('100');
+    expect(Object.keys((await after('split')).world.regions)).toHaveLength(2);
+    expect(await ask(await after('move'), 'read ann bob')).toBe('ann 70 bob 130');
+    const both = await after('conflict');
+    expect(await ask(both, 'read ann bob')).toBe('ann 50 bob 150');
+    expect(both.world.transactions.list.some(({ conflict }) => conflict !== null)).toBe(true);
+    expect(
+      storyOf((await after('kill')).world).some(({ text }) => text.endsWith(', the leader.')),
+    ).toBe(true);
+    expect(Object.keys((await after('store')).world.pd.stores)).toHaveLength(stores + 1);
+  },
+);
+
+test('marks survive a file and the way between threads, and the hash leaves them out', async () => {
+  const lab = await firstVisit(6);
+  await runAll(lab, ['try split', 'wait 1s']);
+  const { records } = lab.events();
+  expect(unpackRecords(packRecords(records))).toEqual(records);
+  expect((await labOfRecording(lab.export())).world.samples).toEqual(lab.world.samples);
+  const unmarked = await labOfRecording(lab.export().replaceAll(/,"mark":\{.*?\}/g, ''));
+  expect([unmarked.hash(), unmarked.world.samples.converted]).toEqual([lab.hash(), []]);
+});
+
+test('a line that is sent right after an action waits for all of it', async () => {
+  const lab = await firstVisit(7);
+  await Promise.all([lab.run('try split'), lab.run('wait 2s')]);
+  expect(Object.keys(lab.world.regions)).toHaveLength(2);
+});
+
+test('a split that a reload has cut short is said to be lost, and its line is not drawn', async () => {
+  const lab = await firstVisit(7);
+  await runAll(lab, ['try split', 'wait 45ms']);
+  const { world } = lab;
+  const options = {
+    open: [''],
+    tiles: 4,
+    cells: 3,
+    chosen: [],
+    inUse: [],
+    detail: 'plain',
+  } as const;
+  const hasLine = () =>
+    JSON.stringify(openRowsOf(world, world.at, options)).includes('"isAfterSplit":true');
+  expect(hasLine()).toBe(true);
+  await lab.conductor.give({ type: 'power-cut', kept: [] });
+  await runAll(lab, ['wait 5s']);
+  expect([narrate(world, world.at).what, hasLine()]).toEqual(['The split did not happen.', false]);
+});
+
+test('after the client dies past the commit point, the tour reads zoe and does not pay twice', async () => {
+  const lab = await firstVisit(4);
+  while (tourNow(lab).step.type !== 'end' && lab.now() < 40_000) {
+    if (!tourNow(lab).isLocked) await pressNext(lab);
+    else await runAll(lab, ["wait until {txn('A').phase == 'committing'}", 'kill c1']);
+    await lab.pass(10_000);
+  }
+  expect(await ask(lab, 'read ann zoe')).toBe('ann 70 zoe 130');
+});

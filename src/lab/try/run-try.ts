@@ -1,0 +1,328 @@
+// Executes the `try` command, which runs a one-click action. Its setup takes virtual time and can fail in many ways, so
+// it first does a dry run on a copy of the cluster. Runs are deterministic, so success there guarantees success here, and
+// a failure changes nothing.
+
+import { must } from '../../base/assert.ts';
+import type { Bytes } from '../../base/bytes.ts';
+import { paragraph, t } from '../../language/translate.ts';
+import {
+  BALANCE,
+  type ActionPlan,
+  type ActionSetup,
+  type TryRequest,
+} from '../../projections/explanations/actions/offer.ts';
+import { isIdle } from '../../projections/explanations/actions/obstacles.ts';
+import { offerOf } from '../../projections/explanations/actions/offers.ts';
+import { endedSentence } from '../../projections/topics/clients/outcome-words.ts';
+import {
+  openOperations,
+  operation,
+  replicasOf,
+} from '../../projections/topics/cluster/selectors.ts';
+import { duration } from '../../projections/state/format.ts';
+import { SETUP_TXN } from '../../projections/state/samples.ts';
+import { heldLocks } from '../../projections/topics/transactions/transaction.ts';
+import type { Command } from '../../sim/command.ts';
+import type { Mark, StepMark } from '../../sim/mark.ts';
+import type { ClientRequest, ClientResult } from '../../tikv/client/request.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+import type { LabCore } from '../core/lab-core.ts';
+import { runStep, spreadKeys, STEP_WITHIN, type IssueCommand } from './run-step.ts';
+import { settleInTurn } from '../core/settle.ts';
+import type { RunAnswer } from '../verbs/answers.ts';
+import type { LineRefused } from '../verbs/refusals.ts';
+import {
+  ageOf,
+  isStaleRead,
+  type StaleReadRequest,
+} from '../../projections/topics/transactions/staleness.ts';
+import { regionOfKey, versionsOfKey } from '../../projections/topics/transactions/key-lookup.ts';
+import { microsOf } from '../../tikv/config.ts';
+import { allowanceRefusal, type Allowance } from '../commands/allowance.ts';
+
+const SETUP_WITHIN: Micros = 20_000_000;
+const POLL_INTERVAL: Micros = 10_000;
+/** A poll interval short enough for a command to catch a message in flight. */
+const WITHIN_A_HOP: Micros = 1000;
+/** Followers apply an entry one message after their leader. */
+const SETTLED: Micros = 100_000;
+const STALE_READY_WITHIN: Micros = 10_000_000;
+/** A client's estimate of PD's time lags by the network delay from PD. */
+const ESTIMATE_LAG: Micros = 500_000;
+
+/** A playground's cluster runs elsewhere, so this lab can neither copy it nor stop its time. */
+export const runTry = (
+  lab: LabCore,
+  tryRequest: TryRequest,
+  allowance?: Allowance,
+): Promise<RunAnswer> =>
+  lab.upstream === null
+    ? lab.serveUnseen(() => carryOut(lab, tryRequest, allowance))
+    : carryOut(lab, tryRequest, allowance);
+
+/** Returns a refusal if the commands exceed a challenge's allowance, or else null. */
+export function refuseIfForbidden(
+  lab: LabCore,
+  allowance: Allowance | undefined,
+  commands: readonly Command[],
+): LineRefused | null {
+  const reason = allowanceRefusal(allowance, commands);
+  return reason === null ? null : lab.refuse('challenge-forbids', reason);
+}
+
+async function carryOut(
+  lab: LabCore,
+  tryRequest: TryRequest,
+  allowance?: Allowance,
+): Promise<RunAnswer> {
+  const offer = offerOf(lab.world, tryRequest);
+  if (!offer.ok) return lab.refuse('cannot-try', offer.reason);
+  const refused = refuseIfForbidden(lab, allowance, offer.commands);
+  if (refused !== null) return refused;
+  // A request that PD refuses would stay in the recording.
+  const mayFail =
+    offer.setup !== null ||
+    offer.waits !== undefined ||
+    ['split', 'zone'].includes(tryRequest.type) ||
+    // Starting a client may exceed the allowance too.
+    (allowance !== undefined && offer.clients.length > 0);
+  const copy = mayFail && lab.upstream === null ? await lab.histories?.copyOfLab() : null;
+  const tried = copy && (await new ActionRun(copy, allowance).run(offer));
+  if (tried?.ok === false)
+    return lab.refuse(tried.kind, paragraph([tried.reason, t('Nothing has changed.')]));
+  const answer = await new ActionRun(lab, allowance).run(offer);
+  if (!offer.isReadFirst || !answer.ok) return answer;
+  const write = offerOf(lab.world, tryRequest);
+  if (write.ok && !write.isReadFirst) return carryOut(lab, tryRequest, allowance);
+  if (tryRequest.type === 'step' && !isIdle(lab.world, tryRequest.client))
+    return lab.refuse(
+      'cannot-try',
+      t(
+        'The write had to read the key first, and that read is waiting. Finish the write once it has its value.',
+      ),
+    );
+  return lab.refuse(
+    'cannot-try',
+    paragraph([
+      t('The write had to read the key first, and went no further.'),
+      write.ok ? null : write.reason,
+    ]),
+  );
+}
+
+class ActionRefused extends Error {
+  readonly answer: LineRefused;
+
+  constructor(answer: LineRefused) {
+    super(answer.reason);
+    this.answer = answer;
+  }
+}
+
+class ActionRun {
+  readonly #lab: LabCore;
+  readonly #limit: Micros;
+  readonly #allowance: Allowance | undefined;
+  readonly #given: Command[] = [];
+
+  constructor(lab: LabCore, allowance?: Allowance) {
+    this.#allowance = allowance;
+    this.#lab = lab;
+    this.#limit = lab.conductor.now + SETUP_WITHIN;
+  }
+
+  /** Returns the answer to the action's last non-setup command. */
+  async run(plan: ActionPlan): Promise<RunAnswer> {
+    const { hint, clients, setup, commands, waits } = plan;
+    try {
+      await (setup === null ? this.#start(clients) : this.#prepare(setup, clients));
+      if (plan.step !== undefined) return await this.#takeStep(plan, plan.step);
+      let answer: RunAnswer = { ok: true, kind: 'text', text: hint, at: this.#lab.now() };
+      for (const command of commands) {
+        if (command.type === 'request' && isStaleRead(command.request))
+          await this.#ripen(command.request);
+        if (command.type === waits?.before)
+          await this.#waitFor(() => waits.until(this.#lab.world), WITHIN_A_HOP);
+        const role = roleIn(plan, command, this.#lab.edition);
+        const issued = await this.#give(command, role);
+        if (role !== 'setup') answer = issued;
+      }
+      if (plan.settles) await settleInTurn(this.#lab, STEP_WITHIN);
+      return answer;
+    } catch (error) {
+      if (error instanceof ActionRefused) return error.answer;
+      throw error;
+    }
+  }
+
+  async #takeStep(plan: ActionPlan, step: StepMark): Promise<RunAnswer> {
+    const give: IssueCommand = (command, mark) => this.#give(command, mark.role, mark.step);
+    // A challenge and a playground keep their Regions as they are.
+    if (plan.border && this.#allowance === undefined && this.#lab.upstream === null)
+      await spreadKeys(this.#lab, plan.border, give);
+    return runStep(this.#lab, plan, step, give);
+  }
+
+  async #prepare(
+    { client, convert, create, space, locate }: ActionSetup,
+    clients: readonly NodeId[],
+  ): Promise<void> {
+    const { world } = this.#lab;
+    await this.#start([client]);
+    const pairs = await this.#samples(client, convert);
+    await this.#start(clients);
+    const type = space === 'raw' ? 'put' : 'txn-put';
+    const writes: Step[] = [
+      ...pairs.map(([key, value]): Step => [{ type: 'txn-put', key, value }, 'convert']),
+      ...create.map((key): Step => [{ type, key, value: BALANCE }, 'setup']),
+    ];
+    await this.#ask(
+      client,
+      space === 'txn' && writes.length > 0 ? [BEGIN, ...writes, COMMIT] : writes,
+    );
+    if (convert.length > 0)
+      await this.#ask(client, [[{ type: 'batch-delete', keys: convert }, 'convert']]);
+    const read: ClientRequest =
+      space === 'raw'
+        ? { type: 'batch-get', keys: locate }
+        : { type: 'read', keys: locate, at: null };
+    if (locate.length > 0) await this.#ask(client, [[read, 'setup']]);
+    const written = new Set([...pairs.map(([key]) => key), ...create]);
+    await this.#waitFor(() => !heldLocks(world).some(({ key }) => written.has(key)));
+    await this.#pass(SETTLED);
+  }
+
+  /**
+   * Lets time pass, so that Loom's own setup does not spoil a stale read: a converted sample has no past, and a safe-ts
+   * needs two rounds to reach a follower. If a fault holds it back, the read goes ahead and shows that.
+   */
+  async #ripen({ keys, read }: StaleReadRequest): Promise<void> {
+    const { world, conductor } = this.#lab;
+    const hasSetUp = this.#given.length > 0;
+    const young = keys.filter((key) => hasSetUp || world.samples.converted.includes(key));
+    const firstTs = Math.max(
+      0,
+      ...young.map((key) => Number(versionsOfKey(world, key)?.writes.at(-1)?.commitTs ?? 0)),
+    );
+    // A safe-ts may be left from the last time that resolved-ts was on.
+    const needed = hasSetUp ? world.pd.timestamp : firstTs;
+    const age = ageOf(world, firstTs, conductor.now);
+    const rounds = 3 * microsOf(world.settings['resolved-ts.advance-ts-interval']);
+    const limit = conductor.now + Math.min(STALE_READY_WITHIN, hasSetUp ? rounds : rounds - age);
+    const missing = microsOf(read.agoMs) + ESTIMATE_LAG - age;
+    if (firstTs > 0 && !read.isBound && missing > 0 && missing <= STALE_READY_WITHIN)
+      await this.#pass(missing);
+    const isSafe = (key: Bytes): boolean =>
+      replicasOf(world, regionOfKey(world, key) ?? 0).every(({ safeTs }) => safeTs > needed);
+    await this.#waitFor(() => conductor.now >= limit || young.every(isSafe));
+  }
+
+  /** Reads the sample values to convert. If a transactional key with the same name already exists, it keeps its value. */
+  async #samples(client: NodeId, keys: readonly Bytes[]): Promise<(readonly [Bytes, Bytes])[]> {
+    if (keys.length === 0) return [];
+    const { world } = this.#lab;
+    // A write that is under way could bring a raw key back after its conversion.
+    await this.#waitFor(
+      () =>
+        !openOperations(world).some(
+          ({ request }) => 'key' in request && keys.includes(request.key),
+        ),
+    );
+    const results = await this.#ask(client, [
+      [{ type: 'batch-get', keys }, 'convert'],
+      [{ type: 'read', keys, at: null }, 'convert'],
+    ]);
+    const [raw = [], txn = []] = results.map((result) => ('pairs' in result ? result.pairs : []));
+    return raw.filter(([key]) => !txn.some(([other]) => other === key));
+  }
+
+  async #start(clients: readonly NodeId[]): Promise<void> {
+    for (const node of clients) {
+      const status = this.#lab.world.nodes[node]?.status;
+      if (status === undefined) await this.#give({ type: 'join', node, labels: [] }, 'setup');
+      if (status === 'down') await this.#give({ type: 'restart', node }, 'setup');
+    }
+  }
+
+  /** Queues the requests at the client, and waits until all have succeeded. */
+  async #ask(client: NodeId, steps: readonly Step[]): Promise<ClientResult[]> {
+    const { world } = this.#lab;
+    const ops: number[] = [];
+    for (const [request, role] of steps) {
+      const issued = await this.#give({ type: 'request', client, request }, role);
+      ops.push(must(issued.kind === 'command' ? issued.op : null, 'the operation of a request'));
+    }
+    await this.#waitFor(() => ops.every((op) => operation(world, op)?.outcome));
+    return ops.map((op) => {
+      const ended = must(operation(world, op), 'an operation that has just ended');
+      const outcome = must(ended.outcome, 'its outcome');
+      if (outcome.status === 'ok') return outcome.result;
+      throw this.#failure(endedSentence(client, { ...ended, outcome }));
+    });
+  }
+
+  async #give(
+    command: Command,
+    role: Mark['role'],
+    step?: StepMark,
+  ): Promise<RunAnswer & { ok: true }> {
+    const lab = this.#lab;
+    const mark: Mark = {
+      ...(this.#given.length > 0 && { continues: true }),
+      ...(role && { role }),
+      ...(step && { step }),
+    };
+    const options = Object.keys(mark).length > 0 ? { mark } : {};
+    const answer =
+      refuseIfForbidden(lab, this.#allowance, [...this.#given, command]) ??
+      (await (lab.upstream === null ? lab.giveInTurn(command, options) : lab.give(command)));
+    if (!answer.ok) throw new ActionRefused(answer);
+    this.#given.push(command);
+    return answer;
+  }
+
+  async #waitFor(isDone: () => boolean, every: Micros = POLL_INTERVAL): Promise<void> {
+    while (!isDone()) {
+      const before = this.#lab.conductor.now;
+      await this.#pass(every);
+      const { now } = this.#lab.conductor;
+      if (now === before) throw this.#failure(t('You stopped waiting.'));
+      if (now > this.#limit)
+        throw this.#failure(
+          t('The cluster did not answer within {time}.', { time: duration(SETUP_WITHIN) }),
+        );
+    }
+  }
+
+  async #pass(time: Micros): Promise<void> {
+    const { upstream, conductor } = this.#lab;
+    await (upstream === null ? conductor.advance(conductor.now + time) : this.#lab.pass(time));
+  }
+
+  #failure(reason: string): ActionRefused {
+    return new ActionRefused(
+      this.#lab.refuse('cannot-try', paragraph([t('Loom could not prepare the keys.'), reason])),
+    );
+  }
+}
+
+/** A script that names an earlier edition must still make the same recording, marks included. */
+const SETTINGS_ARE_SETUP_FROM = 5;
+
+function roleIn(
+  { isSample, hidesTransaction }: ActionPlan,
+  command: Command,
+  edition: number,
+): Mark['role'] {
+  // An action changes a setting or a distance only as part of its setup.
+  if (command.type === 'distance') return 'setup';
+  if (command.type === 'config-set' && edition >= SETTINGS_ARE_SETUP_FROM) return 'setup';
+  if (command.type !== 'request') return undefined;
+  if (hidesTransaction && ['begin', 'commit'].includes(command.request.type)) return 'setup';
+  return isSample ? 'sample' : undefined;
+}
+
+type Step = readonly [request: ClientRequest, role: Mark['role']];
+
+const BEGIN: Step = [{ type: 'begin', name: SETUP_TXN }, 'setup'];
+const COMMIT: Step = [{ type: 'commit', name: null }, 'setup'];

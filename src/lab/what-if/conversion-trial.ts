@@ -1,0 +1,153 @@
+// Observes a dry run of a changed history, to see how the sample keys were converted from raw to transactional and which
+// writes used the wrong kind of key.
+
+import type { Bytes } from '../../base/bytes.ts';
+import { foldRecord } from '../../projections/fold/fold.ts';
+import { worldOnDisks } from '../../projections/fold/world-on-disks.ts';
+import type { World } from '../../projections/state/world.ts';
+import { actionAround, isSetup } from '../../sim/mark.ts';
+import type { RebaseOptions } from '../../sim/rebase.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import type { Recording } from '../../sim/recording.ts';
+import { isLoadOp } from '../../tikv/client/load-runner.ts';
+import { isRaw, type ClientOutcome, type ClientRequest } from '../../tikv/client/request.ts';
+import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
+
+interface Operation {
+  /** The index of the recorded command that started this operation. */
+  readonly index: number;
+  readonly client: string;
+  /** The request as the client interpreted it. For example, a `put` in a transaction is a `txn-put`. */
+  readonly request: ClientRequest;
+  /** The journal record numbers at which the operation started and ended. */
+  readonly started: number;
+  ended: number;
+  outcome: ClientOutcome | null;
+}
+
+/** A write to a sample key in the wrong key space. */
+export interface StrayWrite {
+  readonly index: number;
+  readonly key: Bytes;
+  readonly space: KeySpace;
+}
+
+export const samplesIn = ({ commands }: Recording): Bytes[] =>
+  commands.flatMap(({ command, mark }) =>
+    mark?.role === 'sample' && command.type === 'request' && 'key' in command.request
+      ? command.request.key
+      : [],
+  );
+
+export class ConversionTrial {
+  readonly #recording: Recording;
+  readonly #samples: readonly Bytes[];
+  readonly #world: World;
+  readonly #operations = new Map<string, Operation>();
+  /** The command behind each operation, and behind each client's newest load. */
+  readonly #origins = new Map<number | string, number>();
+  #giving = -1;
+
+  readonly listeners: RebaseOptions = {
+    onGiving: (index) => void (this.#giving = index ?? -1),
+    onRecords: (records) => records.forEach((record) => this.#take(record)),
+  };
+
+  constructor(recording: Recording) {
+    this.#recording = recording;
+    this.#samples = samplesIn(recording);
+    this.#world = worldOnDisks(recording.base);
+  }
+
+  #take(record: JournalRecord): void {
+    foldRecord(this.#world, record);
+    const { event } = record;
+    const client = record.id.node;
+    if (event.type === 'command/given') {
+      const origin = event.command.type === 'load' ? event.command.client : event.op;
+      if (origin !== null) this.#origins.set(origin, this.#giving);
+    } else if (event.type === 'client/op-started') {
+      const { op, request } = event;
+      const index = this.#origins.get(isLoadOp(op) ? client : op) ?? -1;
+      const open = { started: record.n, ended: Infinity, outcome: null };
+      this.#operations.set(`${client} ${op}`, { index, client, request, ...open });
+    } else if (event.type === 'client/op-ended') {
+      const operation = this.#operations.get(`${client} ${event.op}`);
+      if (operation) Object.assign(operation, { ended: record.n, outcome: event.outcome });
+    }
+  }
+
+  #isSetup({ index }: Operation): boolean {
+    return isSetup(this.#recording.commands[index] ?? {});
+  }
+
+  /** The operations that prepare the action around this command. */
+  #setupOf(index: number): Operation[] {
+    const { from, to } = actionAround(this.#recording.commands, index);
+    return [...this.#operations.values()].filter(
+      (each) => each.index >= from && each.index < to && this.#isSetup(each),
+    );
+  }
+
+  /** Returns the values that the conversion around this command must copy. An existing transactional key keeps its value. */
+  valuesFor(index: number): (readonly [Bytes, Bytes])[] {
+    const setup = this.#setupOf(index);
+    const [raw = [], txn = []] = ['batch-get', 'read'].map((type) => {
+      const outcome = setup.find(({ request }) => request.type === type)?.outcome;
+      return outcome?.status === 'ok' && 'pairs' in outcome.result ? outcome.result.pairs : [];
+    });
+    return raw.filter(([key]) => !txn.some(([other]) => other === key));
+  }
+
+  /** Whether the conversion around this command ran from its first read to its deletion without a failure. */
+  isWhole(index: number): boolean {
+    const setup = this.#setupOf(index);
+    return (
+      setup[0]?.request.type === 'batch-get' &&
+      setup.some(({ request }) => request.type === 'batch-delete') &&
+      setup.every(({ outcome }) => outcome?.status === 'ok')
+    );
+  }
+
+  strays(): StrayWrite[] {
+    const operations = [...this.#operations.values()];
+    return this.#samples.flatMap((key) => {
+      const writes = operations.filter(({ request }) => writesTo(request, key));
+      const deletion = writes.find(
+        (each) => this.#isSetup(each) && each.request.type === 'batch-delete',
+      );
+      const read = deletion && this.#setupOf(deletion.index)[0];
+      const isStray = (write: Operation): boolean =>
+        spaceOf(write.request) === 'txn'
+          ? write.started < (deletion?.started ?? Infinity)
+          : read !== undefined && this.#isMissedBy(read, write, key);
+      return writes
+        .filter((write) => !this.#isSetup(write) && isStray(write))
+        .map(({ index, request }) => ({ index, key, space: spaceOf(request) }));
+    });
+  }
+
+  /** Whether a raw write came too late for the conversion's read. */
+  #isMissedBy(read: Operation, write: Operation, key: Bytes): boolean {
+    if (write.started > read.started) return true;
+    if (write.outcome?.status === 'failed') return false;
+    if (write.outcome?.status === 'ok')
+      return write.ended > (write.client === read.client ? read.ended : read.started);
+    // Without an answer, only the data shows whether it arrived late.
+    return Object.values(this.#world.regions).some(({ data }) =>
+      data.some(([each]) => each === key),
+    );
+  }
+}
+
+const spaceOf = (request: ClientRequest): KeySpace =>
+  isRaw(request) && !('space' in request) ? 'raw' : 'txn';
+
+function writesTo(request: ClientRequest, key: Bytes): boolean {
+  if (request.type === 'move') return request.from === key || request.to === key;
+  if (request.type === 'batch-put') return request.pairs.some(([each]) => each === key);
+  if (request.type === 'batch-delete') return request.keys.includes(key);
+  if (request.type === 'delete-range')
+    return request.from <= key && (request.to === '' || key < request.to);
+  return 'key' in request && request.key === key && !['get', 'txn-get'].includes(request.type);
+}

@@ -1,0 +1,75 @@
+// Defines the tables that map each event type to its line in the event list. To compile, every event needs a table entry
+// or a place in silent.ts.
+
+import type { TextPart } from '../../../language/translate.ts';
+import type { EventOfType, LoomEvent } from '../../../sim/record.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import type { Replica } from '../../state/raft.ts';
+import type { EventLine } from '../../topics/wording/event-line.ts';
+import type { LineFamily, Glyph } from '../../topics/wording/line.ts';
+import type { World } from '../../state/world.ts';
+
+/** Where and when an event happened. */
+export interface EventContext {
+  /** The world as it was before the event. */
+  readonly world: World;
+  readonly at: Micros;
+  /** The node that reported the event. */
+  readonly node: NodeId;
+  /** The node's display name, such as `S1`. */
+  readonly name: string;
+  /** The node's replica of the event's Region. */
+  readonly replica: Replica | undefined;
+}
+
+export type LinesTable<Prefix extends string> = {
+  readonly [Type in Extract<LoomEvent['type'], `${Prefix}/${string}`>]?: (
+    event: EventOfType<Type>,
+    site: EventContext,
+  ) => EventLine | null;
+};
+
+/** A line that belongs to the node that reported the event, and to the event's Region. */
+export function lineOf(
+  { node, replica }: EventContext,
+  glyph: Glyph,
+  family: LineFamily,
+  parts: readonly TextPart[],
+): EventLine {
+  const region = replica === undefined ? {} : { region: replica.region };
+  return { glyph, family, nodes: [node], parts, ...region };
+}
+
+export const electionLine = (
+  site: EventContext,
+  glyph: Glyph,
+  parts: readonly TextPart[],
+): EventLine => lineOf(site, glyph, 'elections', parts);
+
+/** `index` is the log entry that the line is about. */
+export const replicationLine = (
+  site: EventContext,
+  glyph: Glyph,
+  parts: readonly TextPart[],
+  index?: number,
+): EventLine => ({
+  ...lineOf(site, glyph, 'replication', parts),
+  ...(index !== undefined && { index }),
+});
+
+export const clientLine = (
+  site: EventContext,
+  glyph: Glyph,
+  parts: readonly TextPart[],
+): EventLine => lineOf(site, glyph, 'clients', parts);
+
+/** A client's line about one of its operations. */
+export const operationLine = (
+  { node }: EventContext,
+  op: number,
+  glyph: Glyph,
+  parts: readonly TextPart[],
+): EventLine => ({ glyph, family: 'clients', nodes: [node], op, parts });
+
+/** Marks a line whose sentence names its Region, so that a list does not name the Region again. */
+export const namingRegion = (line: EventLine): EventLine => ({ ...line, namesRegion: true });

@@ -1,0 +1,200 @@
+// Finds what is wrong with the cluster, regardless of what the user did. The narrator gives the worst problems the
+// headline.
+
+import { assertNever } from '../../../base/assert.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import { PD_NODE, type NodeId, type RegionId } from '../../../tikv/ids.ts';
+import { isPdGroup, pdLeader } from '../../topics/cluster/pd-group.ts';
+import { isAlive, isPaused } from '../../topics/cluster/selectors.ts';
+import { mapRegions } from '../../topics/cluster/region-map.ts';
+import type { BrokenInvariant } from '../events/activity-words.ts';
+import { canElect, leaderlessWords } from '../../topics/pd/pd-group-words.ts';
+import { violationHeading } from '../../topics/rules/violation-words.ts';
+import { capital, counted, shortClock } from '../../state/format.ts';
+import { hasLostEntries } from '../../state/recovery.ts';
+import { untilChange } from '../../state/until-change.ts';
+import type { StableWorld, World } from '../../state/world.ts';
+import { shortfallsOf, type Availability } from '../../topics/status/availability.ts';
+import {
+  forcedSentence,
+  missingVoters,
+  missingVoterSentence,
+  missingVoterWords,
+} from '../../topics/status/outage-words.ts';
+import {
+  lastLeadership,
+  regionStatus,
+  type StatusOfKind,
+} from '../../topics/status/region-status.ts';
+import { asSentence } from '../../topics/wording/line.ts';
+import { narrating, type Claim, type Narration } from './narration.ts';
+
+interface RegionProblems {
+  readonly stopped: Availability[];
+  readonly forced: RegionId[];
+  readonly vacant: {
+    readonly id: RegionId;
+    readonly status: StatusOfKind<'electing' | 'leaderless' | 'impaired'>;
+  }[];
+}
+
+/** Groups the Regions by the problem that the narrator has to report. */
+export const problemsOf = untilChange((world): RegionProblems => {
+  const problems: RegionProblems = { stopped: [], forced: [], vacant: [] };
+  for (const { id } of mapRegions(world)) {
+    const status = regionStatus(world, id);
+    switch (status.kind) {
+      case 'no-majority':
+        problems.stopped.push(status.availability);
+        break;
+      case 'forced':
+        problems.forced.push(id);
+        break;
+      case 'electing':
+      case 'leaderless':
+        if (!isJustSplitOff(world, id)) problems.vacant.push({ id, status });
+        break;
+      case 'impaired':
+        // A leader with a bad disk still sends heartbeats, so no election timer runs out.
+        if (status.impairment === 'paused' || status.impairment === 'cut-off')
+          problems.vacant.push({ id, status });
+        break;
+      case 'starting':
+      case 'absent':
+      case 'rivals':
+      case 'led':
+        break;
+      default:
+        assertNever(status);
+    }
+  }
+  return problems;
+});
+
+/** A new Region's first election is part of the split, and is not reported separately. */
+const isJustSplitOff = (world: StableWorld, id: RegionId): boolean =>
+  lastLeadership(world, id) === null && world.timeline.splits.some(({ made }) => made === id);
+
+/** The subject of a sentence: `Region 5`, or `Four Regions`. */
+export const regionsName = ([region = 0, ...others]: readonly RegionId[]): string =>
+  others.length === 0
+    ? t('Region {region}', { region })
+    : t('{number} Regions', { number: capital(counted(others.length + 1)) });
+
+const idsOf = (regions: readonly Availability[]): RegionId[] =>
+  regions.map(({ region }) => region.id);
+
+export const isLeaderless = (world: World, region: RegionId | null): boolean =>
+  problemsOf(world).vacant.some(({ id }) => id === region) ||
+  idsOf(problemsOf(world).stopped).some((id) => id === region);
+
+/** The voters that at least one Region is missing. */
+export const missingStores = untilChange((world): NodeId[] => {
+  const short = shortfallsOf(world);
+  return missingVoters(world, [...short.stopped, ...short.noSpare, ...short.reduced]);
+});
+
+/** Raft's and the transactions' guarantees hold only with TiKV's rules, disks that really sync, and no unsafe recovery. */
+export const isSound = (world: World): boolean =>
+  world.broken.length === 0 &&
+  !world.hasStrayed &&
+  world.recovery.losses.length === 0 &&
+  Object.values(world.nodes).every(({ diskFault }) => diskFault.type !== 'lying');
+
+export const outClaims = (world: World, nodes: readonly NodeId[]): Claim[] =>
+  nodes.map((node) => ({
+    type: 'node',
+    node,
+    is: isPaused(world, node) ? 'paused' : isAlive(world, node) ? 'out' : 'down',
+  }));
+
+export const regionClaims = (
+  ids: readonly RegionId[],
+  is: Extract<Claim, { type: 'region' }>['is'],
+): Claim[] => ids.map((region) => ({ type: 'region', region, is }));
+
+export const narrateViolation = ({ name, at, record }: BrokenInvariant): Narration =>
+  narrating('broken', 'rest', [{ type: 'violation', at, record }])(
+    asSentence(violationHeading(name)),
+    t('A safety check failed at {time}\u00a0s.', { time: shortClock(at) }),
+  );
+
+export function narrateStopped(world: World): Narration | null {
+  const regions = problemsOf(world).stopped;
+  const [first] = regions;
+  if (first === undefined) return null;
+  const count = regions.length;
+  const missing = missingVoters(world, regions);
+  const narrateAs = narrating('stopped', 'rest', [
+    ...regionClaims(idsOf(regions), 'stopped'),
+    ...outClaims(world, missing),
+  ]);
+  if (
+    mapRegions(world).length === 1 &&
+    missing.every((node) => world.nodes[node]?.status === 'down')
+  )
+    return narrateAs(
+      t('{down} of {voters} {count, plural, one {is} other {are}} down.', {
+        down: capital(counted(missing.length)),
+        voters: counted(first.voters.length),
+        count: missing.length,
+      }),
+      t('Nothing can be read or written without a majority.'),
+    );
+  return narrateAs(
+    t('{regions} {count, plural, one {has} other {have}} stopped.', {
+      regions: regionsName(idsOf(regions)),
+      count,
+    }),
+    t(
+      '{count, plural, one {{trouble}, so the Region has no majority. No write to its keys can be committed.} other {{trouble}, so these Regions have no majority. No write to their keys can be committed.}}',
+      { trouble: missingVoterWords(world, missing), count },
+    ),
+  );
+}
+
+export function narrateForced(world: World): Narration | null {
+  const regions = problemsOf(world).forced;
+  const count = regions.length;
+  if (count === 0) return null;
+  return narrating(
+    'forced',
+    'wait',
+    regionClaims(regions, 'forced'),
+  )(
+    t('{regions} {count, plural, one {has a forced leader} other {have forced leaders}}.', {
+      regions: regionsName(regions),
+      count,
+    }),
+    count > 1 ? t('They serve no requests until the recovery ends.') : forcedSentence(),
+  );
+}
+
+/** The loss is permanent, so it keeps the headline only until the user acts again. */
+export function narrateDataLoss(world: World): Narration | null {
+  const since = world.deeds.list.at(-1)?.at ?? 0;
+  if (!hasLostEntries(world.recovery) || (world.recovery.losses.at(-1)?.at ?? 0) < since)
+    return null;
+  return narrating('data-lost', 'rest', [{ type: 'recovered', since }])(
+    t('The recovery lost data.'),
+    t('Only the failed stores had it. An unsafe recovery goes on with what the survivors have.'),
+  );
+}
+
+export function pdOutage(world: World): Narration | null {
+  if (pdLeader(world) !== null) return null;
+  const narrateAs = narrating('pd-out', isPdGroup(world) && canElect(world) ? 'wait' : 'rest', [
+    { type: 'pd-out' },
+  ]);
+  return isPdGroup(world)
+    ? narrateAs(
+        t('PD has no leader.'),
+        paragraph([t('It issues no timestamps or new orders.'), leaderlessWords(world)]),
+      )
+    : narrateAs(
+        missingVoterSentence(world, [PD_NODE]),
+        t(
+          'Regions work without PD, but no transaction can begin, and clients can’t look up a Region.',
+        ),
+      );
+}

@@ -1,0 +1,145 @@
+// Defines the narrator's output: the text, plus the same facts as data (claims), so that no code has to parse a sentence.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import type { Command } from '../../../sim/command.ts';
+import type { ClientOutcome } from '../../../tikv/client/request.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { ActivityItem, CatchUp, LeaderlessPeriod, SingleEvent } from '../../state/activity.ts';
+import type { LockEncounter } from '../../state/mvcc.ts';
+import type { Bottleneck } from '../../state/bottleneck.ts';
+import type { ReadVersion } from '../../state/read-details.ts';
+
+type ClusterKind = 'starting' | 'calm' | 'broken' | 'data-lost' | 'stopped' | 'forced' | 'pd-out';
+type FaultKind = 'leader-out' | 'electing' | 'taken-over' | 'store-out' | 'returning' | 'back';
+type TurnKind = 'tied' | 'stranded' | 'discarded' | 'retrying' | 'lock-met' | 'lock-settled';
+type RequestKind =
+  | 'sending'
+  | 'copying'
+  | 'written'
+  | 'asking'
+  | 'blocked'
+  | 'unled'
+  | 'answered'
+  | 'load';
+type RegionKind = 'split-asked' | 'splitting' | 'split' | 'moving' | 'joined' | 'filled' | 'news';
+type TxnKind =
+  | 'reading'
+  | 'held'
+  | 'open'
+  | 'locking'
+  | 'locked'
+  | 'committed'
+  | 'finished'
+  | 'undone';
+type TxnFaultKind = 'key-leader-out' | 'safe' | 'resumed' | 'abandoned' | 'unknown' | 'torn';
+type ConflictKind = 'racing' | 'lock-wait' | 'deadlock' | 'starting-over' | 'both-finished';
+
+export type NarrationKind =
+  | ClusterKind
+  | FaultKind
+  | TurnKind
+  | RequestKind
+  | RegionKind
+  | TxnKind
+  | TxnFaultKind
+  | ConflictKind
+  | 'traffic';
+
+/** The action is making progress (`watch`), is waiting for a timer (`wait`), or is over or needs the user (`rest`). */
+export type NarrationPace = 'watch' | 'wait' | 'rest';
+
+export type KeyStage = 'untouched' | 'locked' | 'committed' | 'rolled-back' | 'unlocked';
+
+export type Claim = Readonly<
+  /** A node that is `out` is down, paused, cut off from another node or unable to write. */
+  | { type: 'node'; node: NodeId; is: 'up' | 'down' | 'paused' | 'out' }
+  | { type: 'died'; node: NodeId; since: Micros }
+  | { type: 'pd-out' }
+  | { type: 'regions'; count: number }
+  | { type: 'replicas'; store: NodeId; count: number }
+  | {
+      type: 'region';
+      region: RegionId;
+      is: 'working' | 'stopped' | 'vacant' | 'forced' | 'split-off';
+    }
+  /** With a transactional `key`, the Region also holds that key. */
+  | { type: 'leads' | 'led'; store: NodeId; region: RegionId; key?: Bytes }
+  | { type: 'campaigned' | 'recovered'; since: Micros }
+  /** The entry is or was in a log, and these stores have saved it. */
+  | { type: 'entry'; region: RegionId; index: number; savedBy: readonly NodeId[] }
+  /** The store's disk has all that `from` knew to be committed. */
+  | { type: 'inherited'; region: RegionId; store: NodeId; from: NodeId }
+  | { type: 'op'; op: number; is: 'open' | 'abandoned' | ClientOutcome['status'] }
+  /** The writes of a `balanced` transaction leave the sum of its keys as it was. */
+  | { type: 'txn'; startTs: number; is: 'undecided' | 'committed' | 'balanced' }
+  /** A `locked` key's lock is in a committed entry. */
+  | { type: 'key'; startTs: number; key: Bytes; is: KeyStage }
+  /** The transaction has committed this version, which may still be in its lock. */
+  | ({ type: 'version'; key: Bytes } & ReadVersion)
+  | { type: 'met'; startTs: number; key: Bytes; holder: number }
+  /** The operation met that transaction's lock, and has learned this about it. */
+  | { type: 'asked'; op: number; holder: number; status: LockEncounter['status'] }
+  | { type: 'tie'; region: RegionId; term: number; stores: readonly NodeId[] }
+  | ({ type: 'gap' } & LeaderlessPeriod)
+  /** The store proposed the entry, and still has it uncommitted or has discarded it. */
+  | { type: 'stranded' | 'discarded'; store: NodeId; region: RegionId; index: number; term: number }
+  /** A leader after this term has proposed an entry for the client. */
+  | { type: 'retried'; client: NodeId; region: RegionId; term: number }
+  | ({ type: 'caught-up'; at: Micros } & CatchUp)
+  /** So many of its steps are finished. */
+  | { type: 'operator'; id: number; step: number }
+  | { type: 'load'; client: NodeId }
+  /** The words compare the traffic with an `earlier` diagnosis. */
+  | ({ type: 'traffic' | 'earlier' } & Bottleneck)
+  /** No second between these two instants had fewer requests done. */
+  | { type: 'dip'; from: Micros; to: Micros; done: number }
+  | { type: 'given'; command: Command['type']; at: Micros }
+  | {
+      type: 'event';
+      event: Exclude<ActivityItem['type'], 'single'> | SingleEvent['type'];
+      at: Micros;
+    }
+  /** The checks run beside the journal, which therefore has no record of this. */
+  | { type: 'violation'; at: Micros; record: number }
+>;
+
+export interface Wording {
+  readonly what: string;
+  /** The reason or the consequence, or null if there is nothing to add. */
+  readonly then: string | null;
+}
+
+export interface Narration extends Wording {
+  readonly kind: NarrationKind;
+  readonly pace: NarrationPace;
+  readonly claims: readonly Claim[];
+}
+
+export interface Story {
+  readonly narration: Narration;
+  /** A fault before this time is part of the story. The value is Infinity while the story is ongoing. */
+  readonly until: Micros;
+}
+
+export const ongoing = (narration: Narration): Story => ({ narration, until: Infinity });
+
+/** Takes the facts first and the text second, so that several wordings can share the same facts. */
+export const narrating =
+  (kind: NarrationKind, pace: NarrationPace, claims: readonly Claim[] = []) =>
+  (what: string, then: string | null = null): Narration => ({ what, then, kind, pace, claims });
+
+export const withClaims = (narration: Narration, claims: readonly Claim[]): Narration => ({
+  ...narration,
+  claims: [...narration.claims, ...claims],
+});
+
+/** The claims of a headline that duplicates this item. The story hides the item while such a headline is shown. */
+export function itemClaims(item: ActivityItem | undefined): Claim[] {
+  if (item === undefined) return [];
+  const event = item.type === 'single' ? item.single.type : item.type;
+  const claims: Claim[] = [{ type: 'event', event, at: item.at }];
+  if (item.type === 'tie' || item.type === 'discarded' || item.type === 'caught-up')
+    claims.push(item);
+  if (item.type === 'elections' && item.gap) claims.push({ type: 'gap', ...item.gap });
+  return claims;
+}

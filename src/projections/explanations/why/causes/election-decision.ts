@@ -1,0 +1,52 @@
+// Finds the rule decision that best explains an election that nobody has won yet.
+
+import { t } from '../../../../language/translate.ts';
+import { nodeName } from '../../../state/format.ts';
+import type { RegionId } from '../../../../tikv/ids.ts';
+import { leaderOf, replicasOf } from '../../../topics/cluster/selectors.ts';
+import { stateIn } from '../../../topics/cluster/replica-state.ts';
+import { having, newest, type Query } from '../../../topics/journal/search.ts';
+import { ruleStatus } from '../../../topics/rules/decisions.ts';
+import { answer, ofKind, type AnswerRoot } from '../answer/cause.ts';
+import { lastCampaign, lastElection, whyLeader } from './elections.ts';
+import { voteDecision } from './rule-decisions.ts';
+
+/** Returns the newest refusal of a vote, or else the timeout that starts a campaign. Returns null if no election is due. */
+export function electionDecision(query: Query, region: RegionId): AnswerRoot | null {
+  const { world } = query;
+  const isLeaderless = leaderOf(world, region) === null;
+  const voters = replicasOf(world, region).filter((replica) => {
+    const state = stateIn(world, replica);
+    return state === 'candidate' || (isLeaderless && state === 'follower');
+  });
+  const won = lastElection(query, region, world.at);
+  // A campaign is over once any store has won, or its candidate has heard from a leader again.
+  const [asking] = voters
+    .flatMap((replica) =>
+      lastCampaign(query, replica, world.at).filter(
+        ({ record }) => record.at >= (replica.heardAt ?? 0),
+      ),
+    )
+    .filter(({ record }) => record.n > (won?.n ?? -1))
+    .toSorted((a, b) => b.record.n - a.record.n);
+  if (asking === undefined) {
+    const isCounting =
+      isLeaderless && voters.some(({ timer, sleep }) => timer !== null && !sleep.asleep);
+    return isCounting
+      ? {
+          ...answer(null, ''),
+          decision: ruleStatus(query, 'raft/election-timeout'),
+          heading: t('The followers’ election timers are running.'),
+        }
+      : null;
+  }
+  const refusal = newest(query, 'raft/voted', having({ region, granted: false }));
+  if (refusal !== null && refusal.n > asking.record.n) return voteDecision(query, refusal);
+  // If too few stores can answer, that explains more than the timeout does.
+  if (ofKind(whyLeader(query, region, world.at), 'no-majority').length > 0) return null;
+  const decision = asking.decision ?? ruleStatus(query, 'raft/vote-majority');
+  const heading = t('{store} does not have enough votes yet.', {
+    store: nodeName(asking.record.id.node),
+  });
+  return { ...answer(asking.record, ''), decision, heading };
+}

@@ -1,0 +1,79 @@
+// Pairs an operation's or transaction's trace with its Why summary, and formats both for the console.
+
+import { t } from '../../../language/translate.ts';
+import { atNow, type Query } from '../../topics/journal/search.ts';
+import { namesIn } from '../../state/format.ts';
+import { leavesOf } from '../../topics/trace/parts.ts';
+import { partsText, traceLines } from '../../topics/trace/trace-text.ts';
+import type { Trace } from '../../topics/trace/trace.ts';
+import { AS_USER, type PerspectiveAt } from '../../topics/wording/perspective.ts';
+import { reasonSentence, type WhySummary } from './answer/summary.ts';
+import { commandClause } from './answer/command-clauses.ts';
+import { journeyOf, transactionJourney } from './waits/delays.ts';
+import { whyJourney, whyTook } from './clients/operation.ts';
+import type { WhySubject } from './answer/subject.ts';
+import { nodesNamed } from './blame/suspects.ts';
+import { transactionNamed } from './clients/transaction.ts';
+
+/** Without `startTs`, this means the newest transaction with that name. */
+export type TraceSubject = Extract<WhySubject, { type: 'operation' | 'transaction' }> & {
+  readonly startTs?: number;
+};
+
+export interface ExplainedTrace {
+  readonly trace: Trace;
+  readonly brief: WhySummary;
+}
+
+/** Returns null if there is no such operation or transaction, or if the journal has dropped its start. */
+export function explainTrace(question: Query, subject: TraceSubject): ExplainedTrace | null {
+  const asked = atNow(question);
+  const journey = journeyFor(asked, subject);
+  if (!journey) return null;
+  const isOne = subject.type === 'operation' || journey.started.event.request.type === 'move';
+  const hasFailed = journey.ended?.event.outcome.status === 'failed';
+  const { brief } = isOne ? whyJourney(asked, journey, !hasFailed) : whyTook(asked, journey);
+  return { trace: brief.trace ?? journey.trace, brief };
+}
+
+function journeyFor(query: Query, subject: TraceSubject) {
+  if (subject.type === 'operation') return journeyOf(query, subject.op);
+  const startTs = subject.startTs ?? transactionNamed(query, subject.name)?.startTs;
+  return startTs === undefined ? null : transactionJourney(query, startTs)?.whole;
+}
+
+/** Describes faults that had no effect, because the operation afterward neither waited nor used the affected nodes. */
+export function harmlessFaultWords(
+  trace: Trace,
+  perspectiveAt: PerspectiveAt = () => AS_USER,
+): string[] {
+  const leaves = trace.end === 'ended' ? leavesOf(trace) : [];
+  return trace.marks.flatMap(({ given, at }) => {
+    // A slow hop may have been decisive only because this fault made another follower even slower.
+    if (at < (trace.delayedUntil ?? 0)) return [];
+    const hit = nodesNamed(given.command);
+    const later = leaves.filter(({ to }) => to > at);
+    const isUntouched = later.every(
+      ({ cost, nodes }) =>
+        ['network', 'disk', 'cpu', 'idle'].includes(cost) &&
+        !nodes.some((node) => hit.includes(node)),
+    );
+    if (hit.length === 0 || later.length === 0 || !isUntouched) return [];
+    return t('{action} meanwhile, but the answer was no longer waiting for {nodes}.', {
+      action: commandClause(given, perspectiveAt(at, given.command)),
+      nodes: namesIn(given, hit),
+    });
+  });
+}
+
+export const explainedTraceText = ({ trace, brief }: ExplainedTrace): string =>
+  [
+    trace.title,
+    reasonSentence(brief.reason),
+    ...brief.remarks,
+    ...harmlessFaultWords(trace),
+    partsText(trace),
+    ...traceLines(trace),
+  ]
+    .filter((line) => line !== '')
+    .join('\n');

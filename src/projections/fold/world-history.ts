@@ -1,0 +1,74 @@
+// Reconstructs the world as it was after any retained journal record. A cheap copy of the world (a keyframe) is saved
+// periodically, and a past moment is the last keyframe before it plus the records in between.
+
+import { countWhile } from '../../base/sorted.ts';
+import { assert, must } from '../../base/assert.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { foldRecord } from './fold.ts';
+import { keepWorld } from '../state/copy-on-write.ts';
+import { newWorld, type World } from '../state/world.ts';
+
+/** The number of records between two keyframes, which take a few milliseconds to fold. */
+const SPACING = 1500;
+
+/** Consecutive journal records. The first one's number may be above 0. */
+export type RetainedRecords = readonly JournalRecord[];
+
+export class WorldHistory {
+  /** Sorted by the number of records folded in. These worlds are never handed out. */
+  #keyframes: World[] = [];
+
+  /** Starts a new history, either from its first record or from the world `begin`. */
+  reset(begin: World | null = null): void {
+    this.#keyframes = begin === null ? [] : [keepWorld(begin)];
+  }
+
+  /** Branches the history at `begin`. `records` are the retained records that lead up to it. */
+  rewind(begin: World, records: RetainedRecords): void {
+    const before = records.length === 0 ? 0 : begin.records;
+    this.#keyframes = this.#keyframes.filter((keyframe) => keyframe.records < before);
+    this.#keyframes.push(keepWorld(begin));
+  }
+
+  /** Call this after folding records into the newest world. It saves a keyframe when one is due. */
+  note(world: World): void {
+    if (world.records >= (this.#keyframes.at(-1)?.records ?? 0) + SPACING)
+      this.#keyframes.push(keepWorld(world));
+  }
+
+  /** The earliest moment that can be shown, as a record count and a time, or null if there is none. */
+  begins(records: RetainedRecords): { readonly records: number; readonly at: Micros } | null {
+    const first = records[0]?.n ?? this.#keyframes[0]?.records ?? 0;
+    if (first === 0) return { records: 0, at: records[0]?.at ?? 0 };
+    this.forgetBefore(first);
+    const keyframe = this.#keyframes[0];
+    return keyframe === undefined ? null : { records: keyframe.records, at: keyframe.at };
+  }
+
+  /** Drops the keyframes that would need records before `first`. */
+  forgetBefore(first: number): void {
+    const gone = this.#keyframes.findIndex((keyframe) => keyframe.records >= first);
+    if (gone !== 0) this.#keyframes.splice(0, gone < 0 ? this.#keyframes.length : gone);
+  }
+
+  /**
+   * Returns the world after the first `count` records, which the caller may modify. `from` is an earlier result, which
+   * may be advanced instead of a keyframe. Throws if `count` is before `begins`.
+   */
+  worldAfter(records: RetainedRecords, count: number, from: World | null = null): World {
+    const keyframe = this.#keyframes.findLast((each) => each.records <= count);
+    const near = keyframe?.records ?? 0;
+    const canReuse = from !== null && from.records <= count && from.records >= near;
+    const world = canReuse ? from : keyframe === undefined ? newWorld() : keepWorld(keyframe);
+    const first = records[0]?.n ?? 0;
+    assert(world.records >= first, `record ${world.records} is kept: ${first} is the first`);
+    for (let n = world.records; n < count; n++)
+      foldRecord(world, must(records[n - first], 'a kept record'));
+    return world;
+  }
+}
+
+/** The number of journal records at or before `at`. */
+export const recordsUntil = (records: RetainedRecords, at: Micros): number =>
+  (records[0]?.n ?? 0) + countWhile(records, (record) => record.at <= at);

@@ -1,0 +1,216 @@
+// Chooses the plain-language label and the color of each message in the cluster picture.
+
+import { t } from '../../../language/translate.ts';
+import type { NodeMessage } from '../../../tikv/node/message.ts';
+import { isReplication, type Message as RaftCoreMessage } from '../../../tikv/raft/message.ts';
+import type { KvResponse } from '../../../tikv/raftstore/message.ts';
+import type { TxnKvResponse } from '../../../tikv/txn/message.ts';
+import { keysOf, type TxnRequest } from '../../../tikv/txn/request.ts';
+import { REPORTS, isBackground, responseErrorOf } from '../../topics/network/message-kind.ts';
+import { messageLabel } from '../../topics/network/message-label.ts';
+import { capital } from '../../state/format.ts';
+import { entryAt } from '../../state/log-window.ts';
+import type { Flight } from '../../state/messages.ts';
+import type { World } from '../../state/world.ts';
+import { requestAction, type ActionTone } from '../../topics/transactions/txn-request-words.ts';
+import { clipBytes, keysLabel, entryLabel, setupLabel } from './entry-label.ts';
+import type { MessageStyle, Tone } from './parts.ts';
+import { termSpans } from '../../topics/cluster/selectors.ts';
+import { isSetupEntry } from '../../topics/raft/setup-entry.ts';
+
+/** Heartbeats, empty appends, periodic calls to PD, CheckLeader and their responses get no label. */
+export function isRoutine({ message }: Flight): boolean {
+  if (isBackground(message)) return true;
+  if (message.type === 'pd-request') return REPORTS.test(message.call.type);
+  if (message.type === 'pd-response') return REPORTS.test(message.answer.type);
+  if (message.type === 'pd-raft') return isReplication(message.message.msgType);
+  if (message.type !== 'raft' || message.extra !== undefined || message.isTombstone) return false;
+  const { msgType, entries, reject, index, commit } = message.message;
+  if (msgType === 'MsgAppend') return entries.length === 0;
+  // No write waits for a response about entries that are already committed.
+  if (msgType === 'MsgAppendResponse') return reject !== true && index <= commit;
+  // A heartbeat that confirms a read looks the same as one with which an idle leader renews its lease.
+  return msgType === 'MsgHeartbeat' || msgType === 'MsgHeartbeatResponse';
+}
+
+const TICK: MessageStyle = { words: null, tone: 'plain' };
+
+const styleOf = (words: string, tone: Tone = 'plain'): MessageStyle => ({
+  words: capital(words),
+  tone,
+});
+
+/** The key is not capitalized, although it starts the label. */
+const pairStyle = ({ key, value }: { key: string; value: string }): MessageStyle => ({
+  words: `${clipBytes(key)} = ${clipBytes(value)}`,
+  tone: 'replication',
+});
+
+export function messageStyle(world: World, flight: Flight): MessageStyle {
+  if (isRoutine(flight)) return TICK;
+  const tone = flight.sign === '−' ? 'fault' : 'plain';
+  return simpleStyle(world, flight) ?? styleOf(messageLabel(flight.message), tone);
+}
+
+/** Returns null if the message's usual label is short and simple enough. */
+function simpleStyle(world: World, flight: Flight): MessageStyle | null {
+  const { message } = flight;
+  switch (message.type) {
+    case 'raft':
+      if (message.isTombstone || message.extra !== undefined) return null;
+      return message.message.msgType === 'MsgAppend'
+        ? appendStyle(world, flight, message.message)
+        : raftStyle(message.message);
+    case 'pd-raft':
+      return raftStyle(message.message);
+    case 'snapshot-chunk':
+      return styleOf(t('snapshot'), 'replication');
+    case 'kv-request':
+      if (message.request.type === 'raw-put') return pairStyle(message.request);
+      if (message.request.type !== 'raw-get') return null;
+      return styleOf(t('read {keys}', { keys: clipBytes(message.request.key) }));
+    case 'txn-request':
+      return txnStyle(message.request);
+    case 'kv-response':
+    case 'txn-response':
+      return leaderlessStyle(world, flight, message) ?? answerStyle(message);
+    default:
+      return pdStyle(message);
+  }
+}
+
+function raftStyle({ msgType, reject }: RaftCoreMessage): MessageStyle | null {
+  switch (msgType) {
+    case 'MsgRequestPreVote':
+      return styleOf(t('Would you vote?'), 'election');
+    case 'MsgRequestVote':
+      return styleOf(t('Vote for me?'), 'election');
+    case 'MsgRequestPreVoteResponse':
+      return reject
+        ? styleOf(t('no (context: a vote)'), 'fault')
+        : styleOf(t('I would'), 'election');
+    case 'MsgRequestVoteResponse':
+      return reject
+        ? styleOf(t('no (context: a vote)'), 'fault')
+        : styleOf(t('yes (context: a vote)'), 'election');
+    case 'MsgAppendResponse':
+      return reject
+        ? styleOf(t('Logs don’t match'), 'fault')
+        : styleOf(t('Saved (context: on a follower’s disk)'), 'replication');
+    case 'MsgTimeoutNow':
+      return styleOf(t('Take over now'), 'election');
+    default:
+      return null;
+  }
+}
+
+function appendStyle(world: World, flight: Flight, { entries }: RaftCoreMessage): MessageStyle {
+  const log = world.replicas[flight.from]?.[flight.region ?? 0]?.log;
+  const sent = entries.length === 1 ? entries[0] : undefined;
+  const entry = log && sent && entryAt(log, sent.index);
+  // The sender may have replaced the entry since it sent it.
+  if (!entry || entry.term !== sent?.term)
+    return styleOf(
+      t('{count, plural, one {# entry} other {# entries}}', { count: entries.length }),
+      'replication',
+    );
+  if (isSetupEntry(world, flight.region ?? 0, entry)) return styleOf(setupLabel());
+  const { content } = entry;
+  if (content.type === 'put') return pairStyle(content);
+  const locks = content.type === 'txn' && (content.does === 'prewrite' || content.does === 'lock');
+  return styleOf(entryLabel(content), locks ? 'lock' : 'replication');
+}
+
+/** A commit in flight is not green, because readers do not get its value yet. */
+const TONES: Readonly<Record<ActionTone, Tone>> = {
+  muted: 'plain',
+  lock: 'lock',
+  commit: 'replication',
+  fault: 'fault',
+};
+
+function txnStyle(request: TxnRequest): MessageStyle {
+  const keys =
+    'key' in request
+      ? [request.key]
+      : request.type === 'batch-get'
+        ? request.keys
+        : keysOf(request);
+  const named = keys.length === 0 ? '' : keysLabel(keys);
+  if (request.type === 'prewrite' && request.tryOnePc)
+    return styleOf(t('commit {keys}', { keys: named }), 'replication');
+  if (request.type === 'check-secondary-locks') return styleOf(t('ask {keys}', { keys: named }));
+  if (request.type === 'get-store-safe-ts') return styleOf(t('Your safe-ts?'));
+  if (request.type === 'gc') return styleOf(t('collect garbage'));
+  const { label, tone } = requestAction(request);
+  return styleOf(label(named).trim(), TONES[tone]);
+}
+
+const REFUSALS: Readonly<Record<string, () => string>> = {
+  NotLeader: () => t('not leader'),
+  EpochNotMatch: () => t('Region has changed'),
+  RegionNotFound: () => t('Region isn’t here'),
+  DataIsNotReady: () => t('not ready'),
+  DiskFull: () => t('disk full'),
+  KeyIsLocked: () => t('it is locked'),
+  WriteConflict: () => t('write conflict'),
+  Deadlock: () => t('deadlock'),
+};
+
+/** A NotLeader that names no leader can also come from a leader that accepts no writes, or in response to a replica read. */
+function leaderlessStyle(
+  world: World,
+  { from, sentAt }: Flight,
+  { result }: KvResponse | TxnKvResponse,
+): MessageStyle | null {
+  if (result.ok || result.error.type !== 'NotLeader' || result.error.leader !== null) return null;
+  const wasLeading = termSpans(world, result.error.regionId).some(
+    ({ leader, leaderFrom, leaderTo }) =>
+      leader === from && (leaderFrom ?? Infinity) < sentAt && sentAt < (leaderTo ?? Infinity),
+  );
+  return styleOf(wasLeading ? t('can’t write now') : t('I know no leader'), 'fault');
+}
+
+function answerStyle(message: KvResponse | TxnKvResponse): MessageStyle | null {
+  const error = responseErrorOf(message);
+  if (error !== null || !message.result.ok)
+    return styleOf(REFUSALS[error ?? '']?.() ?? t('refused'), 'fault');
+  const { response } = message.result;
+  switch (response.type) {
+    case 'get':
+    case 'raw-get':
+      return styleOf(
+        response.value === null
+          ? t('not found')
+          : t('= {value}', { value: clipBytes(response.value) }),
+      );
+    case 'batch-get':
+      return response.pairs.some((pair) => pair.error?.kind === 'KeyIsLocked')
+        ? styleOf(t('it is locked'), 'fault')
+        : null;
+    case 'raw-put':
+    case 'raw-batch-put':
+      return styleOf(t('written'), 'commit');
+    case 'prewrite':
+      return response.onePcCommitTs === 0
+        ? styleOf(t('locked'), 'lock')
+        : styleOf(t('committed'), 'commit');
+    case 'commit':
+      return styleOf(t('committed'), 'commit');
+    default:
+      return null;
+  }
+}
+
+function pdStyle(message: NodeMessage): MessageStyle | null {
+  if (message.type === 'pd-order' && message.order.type === 'ChangePeerV2')
+    return message.order.changes.length > 1 ? styleOf(t('Change members')) : null;
+  if (message.type === 'pd-request' && message.call.type === 'put-store')
+    return styleOf(t('Register me'));
+  if (message.type === 'pd-request' && message.call.type === 'tso') return styleOf(t('Timestamp?'));
+  if (message.type === 'pd-request' && message.call.type === 'get-region')
+    return styleOf(t('Which Region?'));
+  return message.type === 'pd-response' && message.answer.type === 'tso'
+    ? styleOf(t('timestamp'))
+    : null;
+}

@@ -1,0 +1,67 @@
+// Determines whether a write that one replica has not applied yet is already decided by the rest of its Raft group.
+
+import { leaderOf, replicasOf } from '../../topics/cluster/selectors.ts';
+import { canTalk } from '../../topics/cluster/reach.ts';
+import { canServe } from '../../topics/cluster/store-status.ts';
+import type { MapKey } from '../../topics/pd/ordered-map.ts';
+import { entriesAfter } from '../../topics/raft/logged-writes.ts';
+import { entryAt } from '../../state/log-window.ts';
+import type { LogEntry, Replica } from '../../state/raft.ts';
+import type { World } from '../../state/world.ts';
+import type { ReplicaKey } from './parts.ts';
+import { replicaKey } from './replica-keys.ts';
+import { pendingOn } from './store-keys.ts';
+
+/** A decided write is committed, and only has to be applied here. A doomed one will be overwritten or rolled back. */
+export type WriteOutcome = 'decided' | 'doomed';
+
+export function writeOutcomeOf(
+  world: World,
+  replica: Replica,
+  held: MapKey & ReplicaKey,
+): WriteOutcome | null {
+  const entry = waitingEntry(world, replica, held);
+  if (entry === undefined) return null;
+  const { index, term, content } = entry;
+  const group = replicasOf(world, replica.region);
+  if (!held.lock && group.some((other) => overrules(other, entry))) return 'doomed';
+  const leader = leaderOf(world, replica.region);
+  if (leader === null || leader.applied < index || entryAt(leader.log, index)?.term !== term)
+    return null;
+  // The replica learns of the commit only if both stores are working and connected.
+  if (
+    ![replica, leader].every(({ store }) => canServe(world, store)) ||
+    !canTalk(world, replica.store, leader.store)
+  )
+    return null;
+  // A committed prewrite only places a lock.
+  if (content.type === 'txn' && !held.lock) return null;
+  // A committed entry can still be refused when it is applied, and a later one can replace its value.
+  const { value, lock, state } = replicaKey(world, leader, held, world.at);
+  if (state === 'not-kept' || value === null || lock) return null;
+  if (content.type === 'txn' && content.does === 'rollback') return 'doomed';
+  return value === held.next ? 'decided' : null;
+}
+
+/** Finds the entry that writes the key or ends its lock. */
+function waitingEntry(
+  world: World,
+  replica: Replica,
+  { space, key, state, lock }: MapKey & ReplicaKey,
+): LogEntry | undefined {
+  if (state === 'disk') return pendingOn(world, replica)[space].get(key)?.entry;
+  if (state !== 'locked') return undefined;
+  return entriesAfter(world, replica, replica.applied).find(
+    ({ content }) =>
+      content.type === 'txn' &&
+      (content.does === 'commit' || content.does === 'rollback') &&
+      content.startTs === lock?.startTs &&
+      content.keys.includes(key),
+  );
+}
+
+/** Whether this replica has committed another entry at that index, or an earlier entry of a newer term. */
+export function overrules({ log, commit }: Replica, { index, term }: LogEntry): boolean {
+  const committed = entryAt(log, Math.min(index, commit))?.term ?? term;
+  return index <= commit ? committed !== term : committed > term;
+}

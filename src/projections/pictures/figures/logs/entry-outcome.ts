@@ -1,0 +1,117 @@
+// Determines a log entry's outcome for the Logs figure: which disks have it, and whether it is committed or lost.
+
+import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
+import { canDecide, leaderOf } from '../../../topics/cluster/selectors.ts';
+import type { World } from '../../../state/world.ts';
+import { holds, isSameEntry, isWrite, rememberedAt } from './replica-logs.ts';
+import type { FigureEntry, ReplicaLog } from './replica-logs.ts';
+
+/** The logs of one Region. */
+export interface RegionLogs {
+  readonly world: World;
+  readonly region: RegionId;
+  readonly logs: readonly ReplicaLog[];
+  /** The newest entries that any replica has applied. They were committed, whatever happened to that replica later. */
+  readonly applied: readonly FigureEntry[];
+}
+
+export interface EntryOutcome {
+  readonly entry: FigureEntry;
+  /** The voters that have it on disk. */
+  readonly disks: readonly NodeId[];
+  readonly hasMajority: boolean;
+  readonly kind:
+    | 'committed'
+    /** It was committed, and now no disk has it or another entry is committed in its place. */
+    | 'lost'
+    /** It was never committed, and another entry is. */
+    | 'replaced'
+    /** A majority has it, but the leader counts disks only for entries of its own term. */
+    | 'old-term'
+    /** A majority has it, and no leader has learned that. */
+    | 'uncounted'
+    | 'minority'
+    | 'memory'
+    /** It never reached a disk, and no store has it in memory anymore. */
+    | 'gone';
+}
+
+/** Looking further back would cost time in every frame, and the figure shows only the end of the logs. */
+const APPLIED_READ = 64;
+
+export function regionLogsOf(
+  world: World,
+  region: RegionId,
+  logs: readonly ReplicaLog[],
+): RegionLogs {
+  const applied = world.recovery.applied
+    .slice(-APPLIED_READ)
+    .filter((each) => each.region.id === region)
+    .map(({ index, term, content }) => ({ index, term, content }));
+  return { world, region, logs, applied };
+}
+
+/** A store forgets some of its commit index in a power cut, but what was once applied stays committed. */
+export const commitIn = ({ logs, applied }: RegionLogs): number =>
+  Math.max(
+    applied.at(-1)?.index ?? 0,
+    ...logs.map(({ replica, isDestroyed }) => (isDestroyed ? 0 : replica.commit)),
+  );
+
+/** With a broken rule or after a recovery, two entries can be committed at one index. The newer term wins. */
+function committedTerms({ logs, applied }: RegionLogs, index: number): number[] {
+  const known = logs.map((log) => (log.replica.commit >= index ? rememberedAt(log, index) : null));
+  return [...known, ...applied].flatMap((entry) => (entry?.index === index ? [entry.term] : []));
+}
+
+const recoveryLosses = ({ world, region }: RegionLogs): FigureEntry[] =>
+  world.recovery.losses
+    .flatMap(({ entries }) => entries)
+    .filter((each) => each.region.id === region)
+    .map(({ index, term, content }) => ({ index, term, content }));
+
+export function entryOutcomeOf(group: RegionLogs, entry: FigureEntry): EntryOutcome {
+  const { world, region, logs } = group;
+  const terms = committedTerms(group, entry.index);
+  const isTakenBack = recoveryLosses(group).some((each) => isSameEntry(each, entry));
+  const isReplaced = isTakenBack || (terms.length > 0 && Math.max(...terms) !== entry.term);
+  const wasCommitted = isTakenBack || terms.includes(entry.term);
+  const holders = logs.filter((log) => holds(log, entry, wasCommitted && !isReplaced));
+  const disks = holders
+    .filter(({ isVoter, lastOnDisk }) => isVoter && lastOnDisk >= entry.index)
+    .map(({ store }) => store);
+  const hasMajority = canDecide(world, region, (store) => disks.includes(store));
+  const kindOf = (): EntryOutcome['kind'] => {
+    if (wasCommitted) return isReplaced || holders.length === 0 ? 'lost' : 'committed';
+    if (isReplaced) return 'replaced';
+    if (hasMajority)
+      return (leaderOf(world, region)?.term ?? 0) > entry.term ? 'old-term' : 'uncounted';
+    if (disks.length > 0) return 'minority';
+    return holders.length > 0 ? 'memory' : 'gone';
+  };
+  return { entry, disks, hasMajority, kind: kindOf() };
+}
+
+/** The outcomes of the different entries that the logs have at an index, the committed or most widespread one first. */
+export function outcomesAt(group: RegionLogs, index: number): EntryOutcome[] {
+  const entries = group.logs.flatMap((log) => rememberedAt(log, index) ?? []);
+  const weight = ({ kind, disks }: EntryOutcome): number =>
+    kind === 'committed' ? 100 : disks.length;
+  return entries
+    .filter((entry, i) => entries.findIndex((other) => isSameEntry(entry, other)) === i)
+    .map((entry) => entryOutcomeOf(group, entry))
+    .toSorted((a, b) => weight(b) - weight(a));
+}
+
+/** The newest write that was committed and is lost. */
+export function lostWriteIn(group: RegionLogs): EntryOutcome | null {
+  const writes = [...recoveryLosses(group).slice(-APPLIED_READ), ...group.applied].filter(isWrite);
+  const isEverywhere = (entry: FigureEntry): boolean =>
+    group.logs.every(
+      (log) => isSameEntry(rememberedAt(log, entry.index), entry) && !log.isDestroyed,
+    );
+  const lost = writes.findLast(
+    (entry) => !isEverywhere(entry) && entryOutcomeOf(group, entry).kind === 'lost',
+  );
+  return lost === undefined ? null : entryOutcomeOf(group, lost);
+}

@@ -1,0 +1,209 @@
+// Collects the client operations for the Timestamps figure, and detects stale reads: those that missed a write confirmed
+// before they began.
+
+import type { Bytes } from '../../../../base/bytes.ts';
+import type { ClientRequest } from '../../../../tikv/client/request.ts';
+import type { Micros, NodeId } from '../../../../tikv/ids.ts';
+import { operationStatus, type OperationStatus } from '../../../topics/clients/operation-status.ts';
+import { isWrite } from '../../../fold/fold-clients.ts';
+import { ENDED_KEPT, type ClientState, type Operation } from '../../../state/clients.ts';
+import type { FigureRun } from '../kit/run.ts';
+
+export interface OpKeyValue {
+  readonly key: Bytes;
+  readonly value: Bytes | null;
+}
+
+export interface LaneOperation {
+  readonly client: NodeId;
+  readonly op: number;
+  readonly request: ClientRequest;
+  /** `timestamp` is a `begin`, or any operation that is waiting for a timestamp now. */
+  readonly kind: 'read' | 'write' | 'timestamp' | 'other';
+  /** Within a transaction, an operation starts when the previous one ends. */
+  readonly from: Micros;
+  readonly to: Micros;
+  readonly state: 'open' | 'ok' | 'failed' | 'unknown';
+  /** The key and value written or read, if there is exactly one key. */
+  readonly pair: OpKeyValue | null;
+  /** The store that served a read, or that the client is waiting for. */
+  readonly store: NodeId | null;
+  readonly servedAt: Micros | null;
+  /** The store served the read under its lease, without contacting other stores. */
+  readonly isLocal: boolean;
+  /** The write that a stale read missed, although it was confirmed before the read began. */
+  readonly missed: OpKeyValue | null;
+}
+
+interface Write extends OpKeyValue {
+  readonly isTxn: boolean;
+  /** A transfer that has not been confirmed may have written any balance. */
+  readonly isAnyValue: boolean;
+  readonly from: Micros;
+  /** Infinite for an unconfirmed write, which may still take effect. */
+  readonly to: Micros;
+}
+
+const STATES: Readonly<Record<OperationStatus['kind'], LaneOperation['state']>> = {
+  'asking-pd': 'open',
+  waiting: 'open',
+  retrying: 'open',
+  abandoned: 'unknown',
+  unknown: 'unknown',
+  ok: 'ok',
+  failed: 'failed',
+};
+
+const SEQUENTIAL = /^(?:begin|commit|rollback|txn-|insert|lock)/;
+const BUFFERED = /^(?:txn-put|txn-delete|insert)$/;
+
+interface StartedOp {
+  readonly operation: Operation;
+  readonly from: Micros;
+  /** A transaction reads as of its `begin`. */
+  readonly asOf: Micros;
+  readonly pairs: readonly OpKeyValue[];
+}
+
+function pairsOf({ request, outcome }: Operation): OpKeyValue[] {
+  const result = outcome?.status === 'ok' ? outcome.result : null;
+  switch (request.type) {
+    case 'put':
+    case 'txn-put':
+    case 'insert':
+      return [{ key: request.key, value: request.value }];
+    case 'cas':
+      return result?.type === 'cas' && !result.succeeded
+        ? []
+        : [{ key: request.key, value: request.value }];
+    case 'delete':
+    case 'txn-delete':
+      return [{ key: request.key, value: null }];
+    case 'batch-put':
+      return request.pairs.map(([key, value]) => ({ key, value }));
+    case 'move':
+      return result?.type === 'move' ? result.balances.map(([key, value]) => ({ key, value })) : [];
+    case 'get':
+    case 'txn-get':
+      return result?.type === 'get' ? [{ key: request.key, value: result.value }] : [];
+    default:
+      return [];
+  }
+}
+
+/** Returns the operations that have started. A commit represents the writes buffered before it. */
+function startedOpsOf({ ended, open }: ClientState): StartedOp[] {
+  const started: StartedOp[] = [];
+  let free = 0;
+  let begun = 0;
+  let buffered: OpKeyValue[] = [];
+  for (const operation of [...ended, ...open].toSorted((a, b) => a.op - b.op)) {
+    const { request, startedAt, endedAt } = operation;
+    const isSequential = SEQUENTIAL.test(request.type);
+    const from = isSequential ? Math.max(startedAt, Math.min(free, endedAt ?? free)) : startedAt;
+    if (isSequential) free = endedAt ?? Infinity;
+    if (request.type === 'begin') {
+      begun = request.at === undefined ? from : 0;
+      buffered = [];
+    }
+    if (BUFFERED.test(request.type)) {
+      const pairs = pairsOf(operation);
+      buffered = [...buffered.filter(({ key }) => key !== pairs[0]?.key), ...pairs];
+    } else if (from < Infinity) {
+      const pairs = request.type === 'commit' ? buffered : pairsOf(operation);
+      const isOwn = isSequential && buffered.some(({ key }) => key === pairs[0]?.key);
+      started.push({ operation, from, asOf: isOwn ? 0 : isSequential ? begun : from, pairs });
+    }
+  }
+  return started;
+}
+
+function writesOf({ operation, from, pairs }: StartedOp): Write[] {
+  const { request, outcome, endedAt } = operation;
+  if (!isWrite(request) || outcome?.status === 'failed') return [];
+  const to = outcome?.status === 'ok' ? (endedAt ?? Infinity) : Infinity;
+  const isTxn = request.type === 'commit' || request.type === 'move';
+  const isAnyValue = request.type === 'move' && pairs.length === 0;
+  const written = isAnyValue
+    ? [request.from, request.to].map((key) => ({ key, value: null }))
+    : pairs;
+  return written.map((pair) => ({ ...pair, isTxn, isAnyValue, from, to }));
+}
+
+/** A read counts as stale only if every known write of its value had been overwritten before the read began. */
+function missedBy(
+  { operation, asOf, pairs }: StartedOp,
+  writes: readonly Write[],
+  known: Micros,
+): OpKeyValue | null {
+  const [read] = pairs;
+  if (read === undefined || read.value === null) return null;
+  const isTxn = operation.request.type === 'txn-get';
+  const ofKey = writes.filter((write) => write.key === read.key && write.isTxn === isTxn);
+  const sources = ofKey.filter(
+    ({ value, isAnyValue, from }) =>
+      (isAnyValue || value === read.value) && from <= (operation.endedAt ?? Infinity),
+  );
+  if (sources.length === 0) return null;
+  const written = Math.max(known, ...sources.map(({ to }) => to));
+  const [newest] = ofKey
+    .filter(({ from, to }) => from >= written && to <= asOf)
+    .toSorted((a, b) => b.to - a.to);
+  return newest === undefined ? null : { key: newest.key, value: newest.value };
+}
+
+/** The world drops each client's oldest operations, and records none for an external program. */
+function knownSince({ clients, program }: FigureRun['world']): Micros {
+  if (program !== undefined) return Infinity;
+  const full = Object.values(clients).filter(({ ended }) => ended.length >= ENDED_KEPT);
+  return Math.max(0, ...full.map(({ ended }) => ended[0]?.endedAt ?? 0));
+}
+
+function kindOf(operation: Operation): LaneOperation['kind'] {
+  const { request, pdCall, outcome } = operation;
+  if (request.type === 'begin') return 'timestamp';
+  if (outcome === null && pdCall?.wants === 'timestamp') return 'timestamp';
+  if (request.type === 'get' || request.type === 'txn-get') return 'read';
+  return isWrite(request) ? 'write' : 'other';
+}
+
+/** The maximum number of operations that a lane can show. */
+const PER_CLIENT = 16;
+
+/** Returns the latest operations that end at or after `since`, oldest first. */
+export function laneOperationsOf(
+  { world, records, now }: FigureRun,
+  since: Micros,
+): LaneOperation[] {
+  const servedTimes = new Map<string, Micros>();
+  for (const { at, event } of records)
+    if (at >= since && event.type === 'raftstore/read-served')
+      servedTimes.set(`${event.client}#${event.request}`, at);
+  const started = Object.values(world.clients).map(startedOpsOf);
+  const writes = started.flat().flatMap(writesOf);
+  const known = knownSince(world);
+  return started
+    .flatMap((own) => own.slice(-PER_CLIENT))
+    .filter(({ operation }) => (operation.endedAt ?? now) >= since)
+    .map((each): LaneOperation => {
+      const { operation, from, pairs } = each;
+      const { client, op, request, endedAt, served, calls } = operation;
+      const status = operationStatus(operation);
+      const kind = kindOf(operation);
+      return {
+        client,
+        op,
+        request,
+        kind,
+        from,
+        to: endedAt ?? now,
+        state: STATES[status.kind],
+        pair: pairs.length === 1 ? (pairs[0] ?? null) : null,
+        store: status.kind === 'waiting' ? status.store : (served?.store ?? null),
+        servedAt: servedTimes.get(`${client}#${calls.at(-1)}`) ?? null,
+        isLocal: served?.path === 'local',
+        missed: kind === 'read' ? missedBy(each, writes, known) : null,
+      };
+    })
+    .toSorted((a, b) => a.from - b.from || a.op - b.op);
+}

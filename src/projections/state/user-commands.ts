@@ -1,0 +1,33 @@
+// Defines the list of the user's latest commands, which the narrator follows. It excludes commands that Loom issues
+// behind the scenes.
+
+import type { Command } from '../../sim/command.ts';
+import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import type { StepMark } from '../../sim/mark.ts';
+
+export interface UserCommand {
+  readonly at: Micros;
+  /** The number of the command's journal record. */
+  readonly record: number;
+  /** The commands of one action share this number. */
+  readonly action: number;
+  readonly command: Command;
+  readonly op: number | null;
+  readonly step?: StepMark;
+  /** A leader proposed this entry for the request's newest call. */
+  readonly entry?: { readonly region: RegionId; readonly index: number; readonly term: number };
+  /** The entries proposed for the request's earlier calls, oldest first. */
+  readonly earlier?: readonly NonNullable<UserCommand['entry']>[];
+  /** These voters had the entry on disk when the client got its answer. */
+  readonly savedBy?: readonly NodeId[];
+  /** The call that is waiting in a store's queue. It may have been lost if that store died. */
+  readonly queuedCall?: number | null;
+}
+
+export interface UserCommands {
+  readonly actions: number;
+  /** Oldest first. */
+  readonly list: readonly UserCommand[];
+}
+
+export const COMMANDS_KEPT = 50;

@@ -1,0 +1,196 @@
+// Finds the causes of an operation's outcome that its client cannot see: an unsafe recovery, or a hung disk.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import type { CallError } from '../../../tikv/client/failure.ts';
+import { isRaw, type ClientOutcome, type ClientRequest } from '../../../tikv/client/request.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import { boundOf, type KeySpace } from '../../../tikv/raftstore/key-space.ts';
+import { canElect } from '../../../tikv/raftstore/recovery.ts';
+import { regionHolds } from '../../../tikv/raftstore/region.ts';
+import type { PlainTxnError } from '../../../tikv/txn/error.ts';
+import type { LostEntry, Operation, HiddenCause } from '../../state/clients.ts';
+import type { TrackedTxn } from '../../state/mvcc.ts';
+import { isRecovering, type AppliedEntry } from '../../state/recovery.ts';
+import { linkKey, type World } from '../../state/world.ts';
+import { canDecide, isAlive, leaderOf, votingReplicas } from '../cluster/selectors.ts';
+
+/** `world` is the state at the moment when the operation ends with this outcome. */
+export function hiddenCauseOf(
+  world: World,
+  operation: Operation,
+  outcome: ClientOutcome,
+): HiddenCause | null {
+  // A commit may succeed, or end in doubt, although one of its locks is gone.
+  const lock = outcome.status === 'failed' ? null : lostLockOfCommit(world, operation);
+  if (lock !== null) return lock;
+  if (outcome.status === 'ok') return lostRead(world, operation.request);
+  const { why } = outcome;
+  switch (why.type) {
+    case 'txn-refused':
+      return lostLock(world, why.error);
+    case 'no-account':
+      return lostWriteOf(world, 'txn', [why.key]);
+    case 'gave-up':
+      return blockingCauseOf(world, operation, why.last);
+    case 'timed-out':
+      return blockingCauseOf(world, operation, why);
+    case 'primary-unanswered':
+    case 'partly-done':
+      return blockingCauseOf(world, operation, null);
+    default:
+      return null;
+  }
+}
+
+/** Returns what is currently keeping the Region from serving the operation. `error` is the error of its last call. */
+export function blockingCauseOf(
+  world: World,
+  operation: Operation,
+  error: CallError | null,
+): HiddenCause | null {
+  const { client, region, to } = operation;
+  const { run } = world.recovery;
+  const known = region === null ? undefined : world.regions[region]?.region;
+  const isReported = error?.type === 'refused' && error.error === 'RecoveryInProgress';
+  if (run !== null && !isReported) {
+    const isOver = !isRecovering(world.recovery);
+    // During a recovery, PD forgets the Regions that only failed stores knew.
+    const needsRecovery =
+      known === undefined ? !isOver && error?.type === 'pd-refused' : !canElect(known, run.failed);
+    const isFinished = run.stages.at(-1)?.stage === 'Finished';
+    if (needsRecovery && !isFinished) return { type: 'recovery', hasFailed: isOver };
+  }
+  if (region === null || to === null || !mayBeDisk(error)) return null;
+  const isCut = [linkKey(client, to), linkKey(to, client)].some((key) => world.links[key]?.cut);
+  const stores = isCut ? [] : hungFor(world, region);
+  return stores.length === 0 ? null : { type: 'hung-disk', stores };
+}
+
+/** The errors that a store returns while its Region is changing. */
+const CHANGE_ERRORS: readonly string[] = [
+  'ProposalInMergingMode',
+  'EpochNotMatch',
+  'ReadIndexNotReady',
+  'ServerIsBusy',
+  'NotLeader',
+];
+
+const mayBeDisk = (error: CallError | null): boolean =>
+  error === null ||
+  error.type === 'timed-out' ||
+  (error.type === 'refused' && CHANGE_ERRORS.includes(error.error));
+
+const hangs = ({ nodes }: World, store: NodeId): boolean =>
+  nodes[store]?.status === 'up' &&
+  nodes[store].diskFault.type === 'stuck' &&
+  nodes[store].writes.length > 0;
+
+/** Returns the hung disks that block a Region or its merge target: the leader's, and those that a majority needs. */
+function hungFor(world: World, region: RegionId): NodeId[] {
+  const own = (id: RegionId): NodeId[] => {
+    const hasMajority = canDecide(
+      world,
+      id,
+      (store) => isAlive(world, store) && !hangs(world, store),
+    );
+    return votingReplicas(world, id)
+      .filter(({ store, role }) => hangs(world, store) && (role === 'leader' || !hasMajority))
+      .map(({ store }) => store);
+  };
+  const target = leaderOf(world, region)?.mergingInto;
+  return [...new Set([...own(region), ...(target === undefined ? [] : own(target))])];
+}
+
+function lostRead(world: World, request: ClientRequest): HiddenCause | null {
+  if (world.recovery.losses.length === 0) return null;
+  const space = isRaw(request) ? 'raw' : 'txn';
+  switch (request.type) {
+    case 'get':
+    case 'txn-get':
+      return lostWriteOf(world, space, [request.key]);
+    case 'batch-get':
+    case 'read':
+      return lostWriteOf(world, space, request.keys);
+    default:
+      return null;
+  }
+}
+
+function lostWriteOf(world: World, space: KeySpace, keys: readonly Bytes[]): HiddenCause | null {
+  for (const key of keys) {
+    const loss = lostWrite(world, space, key);
+    if (loss !== null) return { type: 'lost-write', key, loss };
+  }
+  return null;
+}
+
+/** The last write of a key, if a recovery lost it. */
+const lostWrite = (world: World, space: KeySpace, key: Bytes): LostEntry | null =>
+  lastIfLost(world, boundOf(space, key), ({ before, content }) =>
+    space === 'raw'
+      ? before.some(([each]) => each === key)
+      : content.type === 'txn' && content.does === 'commit' && content.keys.includes(key),
+  );
+
+/** A transaction's last lock on a key, if a recovery lost it. */
+function lostLockOn(world: World, key: Bytes, startTs: number | 'max'): LostEntry | null {
+  return lastIfLost(
+    world,
+    boundOf('txn', key),
+    ({ content }) =>
+      content.type === 'txn' &&
+      (content.does === 'prewrite' || content.does === 'lock') &&
+      content.keys.includes(key) &&
+      content.startTs === startTs,
+  );
+}
+
+/** A store only knows that the lock is gone. One lost lock is enough for others to roll back the rest. */
+function lostLock(world: World, error: PlainTxnError): HiddenCause | null {
+  const isGone =
+    error.kind === 'TxnLockNotFound' ||
+    error.kind === 'PessimisticLockNotFound' ||
+    (error.kind === 'WriteConflict' && error.reason === 'SelfRolledBack');
+  if (!isGone) return null;
+  const txn = world.transactions.list.findLast(({ startTs }) => startTs === error.startTs);
+  return firstLostLock(world, error.startTs, [error.key, ...keysOf(txn)]);
+}
+
+function lostLockOfCommit(world: World, { client, request }: Operation): HiddenCause | null {
+  if (world.recovery.losses.length === 0) return null;
+  if (request.type !== 'commit' && request.type !== 'move') return null;
+  const txn = world.transactions.list.findLast((each) => each.client === client);
+  return txn === undefined ? null : firstLostLock(world, txn.startTs, keysOf(txn));
+}
+
+const keysOf = (txn: TrackedTxn | undefined): Bytes[] => (txn?.keys ?? []).map(({ key }) => key);
+
+function firstLostLock(
+  world: World,
+  startTs: number | 'max',
+  keys: readonly Bytes[],
+): HiddenCause | null {
+  for (const key of keys) {
+    const loss = lostLockOn(world, key, startTs);
+    if (loss !== null) return { type: 'lost-lock', key, loss };
+  }
+  return null;
+}
+
+/** Returns the newest entry that passes the test, if a recovery reverted it at this encoded key. */
+function lastIfLost(
+  { recovery }: World,
+  bound: Bytes,
+  test: (entry: AppliedEntry) => boolean,
+): LostEntry | null {
+  for (const { at, keys, entries } of recovery.losses.toReversed()) {
+    const lost = regionHolds(keys, bound) ? entries.findLast(test) : undefined;
+    if (lost === undefined) continue;
+    const isRedone = recovery.applied.some((entry) => entry.at >= at && test(entry));
+    // If entries have been dropped since the loss, one of them may have redone the change.
+    const isKnown =
+      Object.keys(recovery.dropped).length === 0 || (recovery.applied[0]?.at ?? 0) <= at;
+    return isRedone || !isKnown ? null : { region: lost.region.id, index: lost.index, at };
+  }
+  return null;
+}

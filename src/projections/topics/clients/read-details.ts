@@ -1,0 +1,128 @@
+// Works out which version of each key a read returned. This must be inferred, because a store reports neither the
+// versions it skipped nor the reads that a client served locally.
+
+import { isInRange, type Bytes } from '../../../base/bytes.ts';
+import type { ClientRequest, ClientResult } from '../../../tikv/client/request.ts';
+import type { Operation } from '../../state/clients.ts';
+import { isVersion, valueOf, type KeyVersions, type TrackedTxn } from '../../state/mvcc.ts';
+import type { KeyReadDetails, ReadDetails, ReadVersion } from '../../state/read-details.ts';
+import type { World } from '../../state/world.ts';
+import { versionsNow, versionsOfKey } from '../transactions/key-lookup.ts';
+import { commitOfLock } from '../transactions/lock-commit.ts';
+import { txnOf } from '../transactions/transaction.ts';
+import { stepAround } from './step-requests.ts';
+
+const KEYS_EXPLAINED = 3;
+
+/**
+ * Call this when the operation ends. Returns null if it read no transactional key, or if the known versions do not
+ * explain its result.
+ */
+export function readDetailsOf(
+  world: World,
+  operation: Operation,
+  result: ClientResult,
+): ReadDetails | null {
+  const answers = answersOf(world, operation.request, result);
+  if (answers === null) return null;
+  const txn = txnOf(world, operation.txnTs ?? -1);
+  const moment = momentOf(world, operation, txn);
+  const keys: KeyReadDetails[] = [];
+  for (const [key, value] of answers) {
+    const read: KeyReadDetails | null = txn?.buffer.some(([each]) => each === key)
+      ? { key, value, source: 'own', version: null, newer: null, pending: null }
+      : keyReading(world, operation, moment.ts, [key, value]);
+    if (read === null) return null;
+    // A key that has long been missing is irrelevant to a scan, which never named it.
+    if (result.type !== 'scan' || value !== null || relevanceOf(read) > 0) keys.push(read);
+  }
+  keys.sort((a, b) => relevanceOf(b) - relevanceOf(a));
+  return { ...moment, keys: keys.slice(0, KEYS_EXPLAINED) };
+}
+
+export const relevanceOf = ({ source, pending, newer }: KeyReadDetails): number =>
+  [true, source === 'own', pending, source === 'lock', newer].findLastIndex(Boolean);
+
+type Answer = readonly [key: Bytes, value: Bytes | null];
+
+function answersOf(
+  world: World,
+  request: ClientRequest,
+  result: ClientResult,
+): readonly Answer[] | null {
+  if (request.type === 'txn-get' && result.type === 'get') return [[request.key, result.value]];
+  if (result.type === 'lock') return result.values.length > 0 ? result.values : null;
+  if ((request.type !== 'read' && request.type !== 'txn-scan') || !('pairs' in result)) return null;
+  const found = new Map(result.pairs);
+  const answer = (key: Bytes): Answer => [key, found.get(key) ?? null];
+  if (request.type === 'read') return [...new Set(request.keys)].map(answer);
+  const to = found.size < request.limit ? request.to : (result.pairs.at(-1)?.[0] ?? request.from);
+  const missing = versionsNow(world)
+    .map(({ key }) => key)
+    .filter((key) => !found.has(key) && isInRange(key, { from: request.from, to }));
+  return [...result.pairs, ...missing.map(answer)];
+}
+
+function momentOf(
+  world: World,
+  { op, request, readTs, tries = [] }: Operation,
+  txn: TrackedTxn | null,
+): Omit<ReadDetails, 'keys'> {
+  if (request.type === 'lock') return { basis: 'locking', ts: null };
+  const ts = readTs ?? txn?.startTs ?? tries.findLast((each) => each.readTs)?.readTs ?? null;
+  if (request.type === 'read' && (request.at !== null || request.read?.type === 'stale'))
+    return { basis: 'chosen', ts: request.at ?? ts };
+  if (ts === null) return { basis: 'latest', ts };
+  const isFresh = txn === null || txn.readCommitted || stepAround(world, op)?.mode === 'none';
+  return { basis: isFresh ? 'fresh' : 'start', ts };
+}
+
+function keyReading(
+  world: World,
+  { op, txnTs, startedAt }: Operation,
+  ts: number | null,
+  [key, value]: Answer,
+): KeyReadDetails | null {
+  const rows = versionsOfKey(world, key);
+  const inLock = rows && versionInLock(world, rows);
+  const all = [inLock ?? [], rows === null ? [] : versionsIn(rows)].flat();
+  const [newest = null, previous = null] = all;
+  // The latest value may have been replaced while the answer was on its way.
+  const isOvertaken = newest?.value !== value && (inLock || (rows?.changedAt ?? 0) > startedAt);
+  const latest = isOvertaken ? previous : newest;
+  const version = ts === null ? latest : (all.find(({ commitTs }) => commitTs <= ts) ?? null);
+  if ((version?.value ?? null) !== value) return null;
+  const hasAsked = txnOf(world, version?.startTs ?? -1)?.met.some(
+    (met) => met.op === op && met.key === key && met.status === 'committed',
+  );
+  const lock = inLock === null && rows?.lock?.startTs !== txnTs ? rows?.lock : null;
+  const pending = world.transactions.list.findLast(
+    ({ startTs, endedAt, committedAt, buffer }) =>
+      committedAt === null &&
+      (lock ? lock.startTs === startTs : endedAt === null && buffer.some(([each]) => each === key)),
+  );
+  return {
+    key,
+    value,
+    source: version !== null && (hasAsked || version === inLock) ? 'lock' : 'version',
+    version,
+    newer: newest === version || (newest?.value ?? value) === null ? null : newest,
+    pending: pending ? { startTs: pending.startTs, isLocked: Boolean(lock) } : null,
+  };
+}
+
+const versionsIn = (rows: KeyVersions): ReadVersion[] =>
+  rows.writes.filter(isVersion).map((write) => ({
+    startTs: Number(write.startTs),
+    commitTs: Number(write.commitTs),
+    value: write.writeType === 'Put' ? valueOf(rows, write) : null,
+  }));
+
+/** The lock of a committed transaction already counts as a version. */
+function versionInLock(world: World, { lock, values }: KeyVersions): ReadVersion | null {
+  if (lock?.lockType !== 'Put' && lock?.lockType !== 'Delete') return null;
+  const commitTs = commitOfLock(world, lock);
+  const value =
+    lock.shortValue ?? values.find((row) => row.startTs === lock.startTs)?.value ?? null;
+  return commitTs === null ? null : { startTs: Number(lock.startTs), commitTs, value };
+}

@@ -1,0 +1,143 @@
+// Describes any command in words, by combining the wording tables of all command families.
+
+import type { Command } from '../../../sim/command.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import type { IssuedCommand } from '../../state/acts.ts';
+import { nameIn, type WithPds, capital, LONE_PD } from '../../state/format.ts';
+import type { World } from '../../state/world.ts';
+import type { EventLine } from '../wording/event-line.ts';
+import { textOfParts } from '../wording/line.ts';
+import { AS_USER, type Perspective } from '../wording/perspective.ts';
+import { clientCommands } from './clients.ts';
+import { networkCommands } from './network.ts';
+import { nodeCommands } from './nodes.ts';
+import { pdCommands } from './pd.ts';
+import { raftCommands } from './raft.ts';
+import { settingCommands } from './settings.ts';
+import {
+  linkName,
+  type CommandNames,
+  boldText,
+  type CommandIcon,
+  type CommandMark,
+  type CommandWords,
+  type MarkFacts,
+  type LineFacts,
+  type WhatIfVoice,
+  type WhatIfWords,
+  type WordsTable,
+} from './words-table.ts';
+import { t } from '../../../language/translate.ts';
+import { requestWords } from '../clients/request-words.ts';
+import { issuedEarlier, type LaterWorld, issuerOf } from './issued-command.ts';
+import { faultOf, nodesOf } from '../../../sim/commands/all.ts';
+
+const COMMANDS: WordsTable<Command['type']> = {
+  ...nodeCommands,
+  ...networkCommands,
+  ...raftCommands,
+  ...pdCommands,
+  ...clientCommands,
+  ...settingCommands,
+};
+
+/** The compiler cannot tell from a lookup that each entry matches its own command type. */
+const commandWords = ({ type }: Command): CommandWords<Command> =>
+  COMMANDS[type] as unknown as CommandWords<Command>;
+
+const namesOf = (command: Command, world: WithPds): CommandNames => ({
+  node: 'node' in command && command.node ? nameIn(world, command.node) : '',
+  link:
+    'from' in command && command.from && command.to
+      ? linkName(world, command.from, command.to)
+      : '',
+});
+
+const MARK_KINDS = { break: 'fault', repair: 'mend', steer: 'asked' } as const;
+
+function markKind(command: Command, { restoresLinks }: MarkFacts): CommandMark['kind'] {
+  if (restoresLinks) return 'mend';
+  const fault = faultOf(command);
+  return fault === null ? 'asked' : MARK_KINDS[fault.does];
+}
+
+/** Labels a command in two or three words. */
+export function commandMark(command: Command, world: MarkFacts = LONE_PD): CommandMark {
+  const kind = markKind(command, world);
+  // A trap is only a plan. The client's death gets the mark of a fault.
+  const isPlan = kind === 'fault' && faultOf(command)?.kind === 'trap';
+  const text = commandWords(command).mark(command, { ...world, ...namesOf(command, world) });
+  return { text, kind: isPlan ? 'asked' : kind };
+}
+
+/** The mark of a command that `world` has already folded. Only a world can tell a repair of a link from a fault. */
+export const earlierMark = (world: LaterWorld, at: Micros, command: Command): CommandMark =>
+  commandMark(command, issuedEarlier(world, { at, command }));
+
+function glyphOf(issued: IssuedCommand): EventLine['glyph'] {
+  const kind = markKind(issued.command, issued);
+  if (kind !== 'mend') return kind === 'fault' ? 'fault' : 'start';
+  const starts = ['power', 'pause', 'rule'].includes(faultOf(issued.command)?.kind ?? '');
+  return starts ? 'start' : 'heal';
+}
+
+function lineOf(issued: IssuedCommand, context: LineFacts): EventLine | null {
+  const { command } = issued;
+  const line = commandWords(command).line?.(command, context);
+  if (line === undefined) return null;
+  const usual = { glyph: glyphOf(issued), family: 'faults', nodes: nodesOf(command) } as const;
+  return { ...usual, ...(Array.isArray(line) ? { parts: line } : line) };
+}
+
+const tellingOf = (issued: IssuedCommand, perspective: Perspective): LineFacts => ({
+  ...issued,
+  ...namesOf(issued.command, issued),
+  actor: issuerOf(issued, perspective),
+  isRuleSecret: perspective.isRuleSecret,
+});
+
+/** Returns a command's line in the event list, or null if another event reports it. */
+export function commandLine(issued: IssuedCommand, perspective = AS_USER): EventLine | null {
+  const line = lineOf(issued, tellingOf(issued, perspective));
+  return line && { ...line, act: { type: 'command', given: issued } };
+}
+
+/** Like `commandLine`, but as plain text: `You killed S1`. */
+export function commandText(issued: IssuedCommand, perspective = AS_USER): string | null {
+  const line = commandLine(issued, perspective);
+  return line === null ? null : textOfParts(line.parts);
+}
+
+/** Like `commandText`, but as a clause with any subject, for use in another sentence: `we killed S1`. */
+export function commandClause(issued: IssuedCommand, actor: string): string {
+  const context = { ...tellingOf(issued, AS_USER), actor };
+  return textOfParts(lineOf(issued, context)?.parts ?? []);
+}
+
+/** The clause that Why uses instead of the command's line. Null if the line serves. */
+export function ownClause(issued: IssuedCommand, perspective: Perspective): string | null {
+  const { clause } = commandWords(issued.command);
+  if (clause === 'bold') return boldText(commandLine(issued, perspective)?.parts ?? []);
+  return clause?.(issued.command, tellingOf(issued, perspective)) ?? null;
+}
+
+export function commandIcon(command: Command): CommandIcon | null {
+  const { icon } = commandWords(command);
+  return typeof icon === 'function' ? icon(command) : icon;
+}
+
+export const commandButton = (command: Command, world: World, isOneOfSeveral: boolean): string =>
+  commandWords(command).button?.(command, world, isOneOfSeveral) ??
+  capital(commandMark(command, world).text);
+
+export const whatIfWords = (command: Command, perspective: WhatIfVoice): WhatIfWords | null =>
+  commandWords(command).whatIf?.(command, { ...perspective, ...namesOf(command, LONE_PD) }) ?? null;
+
+/** The event list shows only a request's results, so the request itself is worded here. */
+export const requestText = (command: Command): string =>
+  command.type === 'request'
+    ? t('{client} asks to {operation}', {
+        client: command.client,
+        operation: requestWords(command.request),
+      })
+    : '';

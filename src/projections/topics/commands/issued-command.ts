@@ -1,0 +1,81 @@
+// Captures the few facts from the world that a command's line in the event list needs, so that it can be written later.
+
+import { equalPlain } from '../../../base/plain.ts';
+import type { Command } from '../../../sim/command.ts';
+import { PD_NODE, type NodeId } from '../../../tikv/ids.ts';
+import { pdNode } from '../cluster/pd-group.ts';
+import { leaderOf } from '../cluster/selectors.ts';
+import { isLinkRepair } from '../network/link.ts';
+import type { IssuedCommand, StoppedRole } from '../../state/acts.ts';
+import { flightSentBy } from '../../state/flights.ts';
+import { LONE_PD, type WithPds } from '../../state/format.ts';
+import type { FaultMark, Timeline } from '../../state/timeline.ts';
+import type { World } from '../../state/world.ts';
+import { isUnseen, type Marked } from '../../../sim/mark.ts';
+import { actorSubject, type Perspective } from '../wording/perspective.ts';
+import { faultOf } from '../../../sim/commands/all.ts';
+import { soleTargetOf } from '../../../sim/commands/fault.ts';
+
+/** For callers that no longer have the world from when the command was issued. */
+export const issuedAlone = (command: Command, { settings }: WithPds = LONE_PD): IssuedCommand => ({
+  command,
+  settings: { 'pd.members': settings['pd.members'] ?? 1 },
+  pd: PD_NODE,
+  standing: null,
+  flight: null,
+});
+
+/** The parts of a world that `issuedEarlier` reads. */
+export type LaterWorld = WithPds & { readonly timeline: Pick<Timeline, 'faults'> };
+
+/** For callers that have a later world, whose timeline records whether the command repaired links. */
+export function issuedEarlier(
+  world: LaterWorld,
+  { at, command }: Pick<FaultMark, 'at' | 'command'>,
+): IssuedCommand {
+  const restoresLinks = world.timeline.faults.some(
+    (mark) => mark.restoresLinks && mark.at === at && equalPlain(mark.command, command),
+  );
+  return { ...issuedAlone(command, world), ...(restoresLinks && { restoresLinks }) };
+}
+
+/** Flags the command as issued by Loom if its mark says so. */
+export const withMark = (issued: IssuedCommand, { mark }: Marked): IssuedCommand =>
+  isUnseen({ mark }) ? { ...issued, isSetup: true } : issued;
+
+/** Names who issued the command, for the start of a sentence. */
+// Untranslated: this is a name.
+export const issuerOf = (issued: IssuedCommand, { actor }: Perspective): string =>
+  issued.isSetup ? 'Loom' : actorSubject(actor);
+
+/** `world` is as it was before the command. */
+export function issuedIn(world: World, command: Command): IssuedCommand {
+  const fault = faultOf(command);
+  const stops = fault?.does === 'break' && (fault.kind === 'power' || fault.kind === 'pause');
+  const node = stops ? soleTargetOf(fault) : null;
+  return {
+    ...issuedAlone(command, world),
+    pd: pdNode(world),
+    standing: node === null ? null : stoppedRoleOf(world, node),
+    flight: flightNamedBy(world, command),
+    ...(isLinkRepair(world, command) && { restoresLinks: true }),
+  };
+}
+
+function stoppedRoleOf(world: World, node: NodeId): StoppedRole | null {
+  const replicas = Object.values(world.replicas[node] ?? {});
+  const leader = replicas.find((replica) => leaderOf(world, replica.region) === replica);
+  if (leader !== undefined) return { type: 'leader', term: leader.term };
+  if (world.pd.group.leader === node) return { type: 'pd-leader' };
+  if (world.nodes[node]?.status === 'paused') return { type: 'paused' };
+  return replicas.some(({ campaign }) => campaign !== null) ? { type: 'candidate' } : null;
+}
+
+function flightNamedBy(world: World, command: Command): IssuedCommand['flight'] {
+  if (command.type === 'outside' || !('message' in command) || command.message === null)
+    return null;
+  const flight = flightSentBy(world, command.message);
+  return flight === undefined
+    ? null
+    : { from: flight.from, to: flight.to, message: flight.message };
+}

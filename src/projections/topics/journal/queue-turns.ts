@@ -1,0 +1,56 @@
+// Traces the work on a queued request back to the request's own message. A store serves its queue from a timer, so the
+// journal names the previous turn on the CPU as the cause instead.
+
+import type { JournalRecord } from '../../../sim/record.ts';
+import { sameId, WORLD, type RecordId } from '../../../sim/record-id.ts';
+import type { RecordOf } from './search.ts';
+
+/** The record with which a request leaves the queue. */
+export type QueueTurn = RecordOf<'cpu/served' | 'cpu/dropped'>;
+
+type Numbered = (n: number) => JournalRecord | null | undefined;
+
+/** Whether one node wrote both records while handling the same input. */
+export const isSameInput = (a: JournalRecord, b: JournalRecord): boolean =>
+  a.at === b.at &&
+  a.id.node === b.id.node &&
+  (a.cause === null || b.cause === null ? a.cause === b.cause : sameId(a.cause, b.cause));
+
+/** One input serves a request and may then drop others. All its messages come after all its events. */
+function turnOf(record: JournalRecord, numbered: Numbered): QueueTurn | null {
+  const own = record.event;
+  const isDropOf = ({ client, request }: QueueTurn['event']): boolean =>
+    own.type === 'network/sent'
+      ? own.to === client && 'id' in own.message && own.message.id === request
+      : 'client' in own && 'request' in own && own.client === client && own.request === request;
+  for (
+    let other: ReturnType<Numbered> = record;
+    other?.at === record.at;
+    other = numbered(other.n - 1)
+  ) {
+    const { id, event } = other;
+    if (id.node === WORLD) continue;
+    if (!isSameInput(record, other) || event.type === 'disk/durable') break;
+    if (event.type === 'cpu/served' || (event.type === 'cpu/dropped' && isDropOf(event)))
+      return other as QueueTurn;
+  }
+  return null;
+}
+
+const requests = new WeakMap<QueueTurn, RecordId | null>();
+
+/** Returns the record's `cause` or, for work on a queued request, that request. Returns null if its arrival is no longer kept. */
+export function ownCause(record: JournalRecord, numbered: Numbered): RecordId | null {
+  const { id, cause } = record;
+  const turn = id.node !== WORLD && cause?.node === id.node ? turnOf(record, numbered) : null;
+  if (turn === null) return cause;
+  const { client, request } = turn.event;
+  for (let n = turn.n - 1; !requests.has(turn); n--) {
+    const other = numbered(n);
+    if (!other) return null;
+    const { event } = other;
+    if (event.type === 'cpu/queued' && event.client === client && event.request === request)
+      requests.set(turn, other.cause);
+  }
+  return requests.get(turn) ?? null;
+}

@@ -1,0 +1,16 @@
+// Defines an entry in the table that translates the engine's English messages.
+
+import { listed } from '../../state/format.ts';
+
+/** The values that the engine put into a message's placeholders, in order. No message has more than five. */
+export type SentenceValues = readonly [string, string, string, string, string];
+
+/** The engine's text has `{}` for each placeholder. `inner` translates a value that is itself an engine message. */
+export type SentenceEntry = readonly [
+  pinned: string,
+  words: (values: SentenceValues, inner: (sentence: string) => string) => string,
+];
+
+/** The engine puts “and” between all the names of a list. */
+export const andList = (names: string): string =>
+  names.split(/ and /).reduce((others, last) => listed([others, last]));

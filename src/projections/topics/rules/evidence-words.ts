@@ -1,0 +1,212 @@
+// Describes a journal record as evidence for a failed safety check. Unlike a line of the event list, the sentence does
+// not depend on the cluster's state before the record.
+
+import { t } from '../../../language/translate.ts';
+import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
+import { entriesWord, nodeName, shown } from '../../state/format.ts';
+import { messageLabel } from '../network/message-label.ts';
+import type { World } from '../../state/world.ts';
+import { requestWords } from '../clients/request-words.ts';
+import { tsWord, txnLabel } from '../transactions/txn-words.ts';
+
+export interface RecordEvidence {
+  readonly words: string;
+  /** The index of the log entry involved, if any. */
+  readonly index: number | null;
+}
+
+const of = (words: string, index: number | null = null): RecordEvidence => ({ words, index });
+
+/** `world` supplies only the names of transactions and timestamps, so it may be from a later moment. */
+export function evidenceOf(world: World, { id, event }: JournalRecord): RecordEvidence {
+  const store = nodeName(id.node);
+  switch (event.type) {
+    case 'pd/became-leader':
+    case 'raft/became-leader':
+      return of(t('{store} became the leader of term {term}', { store, term: event.term }));
+    case 'raft/became-candidate':
+      return of(t('{store} became a candidate for term {term}', { store, term: event.term }));
+    case 'raft/became-follower':
+      return of(t('{store} became a follower in term {term}', { store, term: event.term }));
+    case 'raft/voted':
+      return event.granted
+        ? of(t('{store} voted in term {term}', { store, term: event.term }))
+        : of(t('{store} refused to vote in term {term}', { store, term: event.term }));
+    case 'raft/appended': {
+      const entries = entriesWord(event.from, event.entries.at(-1)?.index ?? event.from);
+      return of(t('{store} appended {entries} to its log', { store, entries }), event.from);
+    }
+    case 'raft/truncated':
+      return of(
+        t('{store} deleted its log from entry {index, number} on', { store, index: event.from }),
+        event.from,
+      );
+    case 'raft/committed':
+      return of(
+        t('{store} committed up to entry {index, number}', { store, index: event.index }),
+        event.index,
+      );
+    case 'raft/persisted':
+    case 'raftstore/persisted':
+      return of(
+        t('{store} had entry {index, number} on disk', { store, index: event.index }),
+        event.index,
+      );
+    case 'raftstore/applied':
+      return of(
+        t('{store} applied entry {index, number}', { store, index: event.index }),
+        event.index,
+      );
+    case 'raftstore/proposed': {
+      const { index, client } = event;
+      return of(
+        t('{store} proposed entry {index, number} for {client}', { store, index, client }),
+        index,
+      );
+    }
+    case 'raftstore/peer-started': {
+      const { term, lastIndex: index } = event;
+      return of(
+        t('{store} started with term {term} and its log up to entry {index, number}', {
+          store,
+          term,
+          index,
+        }),
+        index,
+      );
+    }
+    case 'raftstore/hard-state-written':
+      return of(
+        t('{store} started to write term {term} and its vote to disk', { store, term: event.term }),
+      );
+    case 'raftstore/lease-changed':
+      return of(LEASES[event.state](store));
+    case 'raftstore/read-served': {
+      const { client, readIndex: index } = event;
+      return of(
+        t("{store} answered {client}'s read at entry {index, number}", { store, client, index }),
+      );
+    }
+    case 'raft/conf-changed':
+      return of(
+        t('{store} switched to {count, plural, one {# voter} other {# voters}}', {
+          store,
+          count: event.confState.voters.length,
+        }),
+      );
+    case 'network/sent':
+      return of(
+        t('{from} sent to {to}: {label}', {
+          from: nodeName(event.from),
+          to: nodeName(event.to),
+          label: messageLabel(event.message),
+        }),
+      );
+    case 'node/killed':
+      return of(t('{node} lost its power', { node: nodeName(event.node) }));
+    case 'disk/durable':
+      return of(t('{node} finished a disk write', { node: store }));
+    default:
+      return of(
+        transactionWords(world, event, store) ??
+          regionWords(event, store) ??
+          // Any other event is named by its type, which is an identifier.
+          t('{node}: {label}', { node: store, label: event.type.replaceAll(/[/-]/g, ' ') }),
+      );
+  }
+}
+
+function transactionWords(world: World, event: LoomEvent, node: string): string | null {
+  const key = 'key' in event && typeof event.key === 'string' ? shown(event.key) : '';
+  const txn = 'startTs' in event && event.startTs !== null ? txnLabel(world, event.startTs) : '';
+  switch (event.type) {
+    case 'mvcc/lock-written':
+      return t('{node} locked {key} for transaction {txn}', { node, key, txn });
+    case 'mvcc/lock-removed':
+      return t('{node} removed the lock on {key}', { node, key });
+    case 'mvcc/write-written':
+      return event.writeType === 'Rollback'
+        ? t('{node} rolled back {key} for transaction {txn}', { node, key, txn })
+        : t('{node} committed {key} for transaction {txn}', { node, key, txn });
+    case 'mvcc/write-removed':
+      return t('{node} removed the version of {key} at timestamp {ts}', {
+        node,
+        key,
+        ts: tsWord(world, event.commitTs),
+      });
+    case 'mvcc/key-read':
+      return event.readTs === 'max'
+        ? t('{store} read the latest value of {key}', { store: node, key })
+        : t('{store} read {key} at timestamp {ts}', {
+            store: node,
+            key,
+            ts: tsWord(world, event.readTs),
+          });
+    case 'client/op-started':
+      return t('{node} began to {operation}', { node, operation: requestWords(event.request) });
+    case 'client/txn-begun':
+      return t('{node} began transaction {txn}', { node, txn });
+    case 'client/txn-ended':
+      return t(
+        '{node} reported that transaction {txn} {status, select, committed {had committed} failed {had failed} undetermined {might have committed} other {had rolled back}}',
+        { node, txn, status: event.status },
+      );
+    case 'client/lock-settled':
+      return t('{node} dealt with the lock of transaction {txn} on {key}', {
+        node,
+        key,
+        txn: txnLabel(world, event.lockTs),
+      });
+    case 'raftstore/safe-ts-changed':
+      return t('{node} set its safe-ts to {ts}', { node, ts: tsWord(world, event.safeTs) });
+    case 'pd/safe-point-moved':
+      return t('{node} moved the safe point', { node });
+    case 'pd/tso-given':
+      return t('{node} gave {to} a timestamp', { node, to: nodeName(event.to) });
+    default:
+      return null;
+  }
+}
+
+function regionWords(event: LoomEvent, node: string): string | null {
+  if (!('region' in event) || event.region === null) return null;
+  const region = typeof event.region === 'number' ? event.region : event.region.id;
+  switch (event.type) {
+    case 'raft/read-index-requested':
+      return t('{node} began to check its leadership for a read', { node });
+    case 'raft/read-index-confirmed':
+      return t('{node} allowed a read at entry {index, number}', { node, index: event.index });
+    case 'raft/snapshot-restored':
+    case 'raftstore/snapshot-installed':
+      return t('{node} accepted a snapshot of Region {region}', { node, region });
+    case 'raftstore/peer-created':
+      return t('{node} created a replica of Region {region}', { node, region });
+    case 'raftstore/peer-destroyed':
+      return t('{node} destroyed its replica of Region {region}', { node, region });
+    case 'raftstore/region-changed':
+      return t('{node} applied a change to Region {region}', { node, region });
+    case 'raftstore/region-split':
+      return t('{node} split Region {region}', { node, region });
+    case 'raftstore/merge-prepared':
+      return t('{node} froze Region {region} for a merge', { node, region });
+    case 'raftstore/merge-rolled-back':
+      return t('{node} rolled back the merge of Region {region}', { node, region });
+    case 'raftstore/region-merged':
+      return t('{node} merged Region {source} into Region {region}', {
+        node,
+        region,
+        source: event.source.id,
+      });
+    case 'pd/region-learned':
+    case 'client/region-cached':
+      return t('{node} updated its route to Region {region}', { node, region });
+    default:
+      return null;
+  }
+}
+
+const LEASES = {
+  valid: (store: string) => t("{store}'s lease became valid", { store }),
+  suspect: (store: string) => t("{store}'s lease became suspect", { store }),
+  none: (store: string) => t("{store}'s lease ended", { store }),
+};

@@ -1,0 +1,349 @@
+// Finds an operation's critical path: the chain of calls and sleeps that the client waited for. The client's journal
+// records name the answer, failure or timer that caused them, so the path is built backward.
+
+import type { JournalRecord } from '../../../sim/record.ts';
+import { isRaw, type ClientRequest } from '../../../tikv/client/request.ts';
+import { microsOf } from '../../../tikv/config.ts';
+import { isPdNode, type Micros, type NodeId } from '../../../tikv/ids.ts';
+import { isRoutineCall } from '../../../tikv/pd/message.ts';
+import {
+  deathsIn,
+  during,
+  last,
+  latest,
+  newest,
+  type Query,
+  type RecordOf,
+} from '../journal/search.ts';
+import { pauseAt } from './call-span.ts';
+import {
+  callId,
+  callsOf,
+  deliveryOf,
+  routeOf,
+  type RpcCall,
+  type SendRecord,
+} from '../journal/calls.ts';
+import { inputOf, recordsIn, triggerOf, type InputRecords } from '../journal/inputs.ts';
+import { requestType } from './span-words.ts';
+
+type Ended = RecordOf<'client/op-ended'>;
+type BackedOff = RecordOf<'client/backed-off'>;
+
+/**
+ * One call or sleep on the critical path. `start` and `end` are the journal records that the client wrote when it began
+ * and ended. `end` is null if the client was still waiting.
+ */
+export type PathLeg = { readonly start: InputRecords; readonly end: InputRecords | null } & (
+  | { readonly type: 'call'; readonly call: RpcCall }
+  | { readonly type: 'backoff'; readonly backoff: BackedOff }
+  /** The client sleeps on a timer for which it has recorded no backoff. */
+  | { readonly type: 'rest' }
+  /** A step-by-step commit waits for `continue`. */
+  | { readonly type: 'held' }
+);
+
+export interface OpLifetime {
+  readonly op: number;
+  readonly client: NodeId;
+  readonly started: RecordOf<'client/op-started'>;
+  readonly ended: Ended | null;
+  /** The record of the client's death, if that ended the operation. */
+  readonly death: JournalRecord | null;
+  readonly to: Micros;
+}
+
+/** Finds when an operation started and how it ended. Returns null if the journal no longer has all of its records. */
+export function lifetimeOf(query: Query, op: number): OpLifetime | null {
+  const isOurs = ({ event }: { event: { op: number } }): boolean => event.op === op;
+  const started = newest(query, 'client/op-started', isOurs);
+  // Give up if records since the start may have been dropped. A gap would look like a message that never arrived.
+  if (started === null || started.n < query.records.wholeFrom) return null;
+  const client = started.id.node;
+  const since = { from: started.at, to: query.world.at };
+  const [ended = null] = during(query, 'client/op-ended', since, isOurs);
+  const [death = null] = deathsIn(query, client, since).filter(
+    ({ n }) => ended === null && n > started.n,
+  );
+  return { op, client, started, ended, death, to: (ended ?? death)?.at ?? since.to };
+}
+
+export interface CriticalPath {
+  /**
+   * The earlier operations that this one waited for in the client's queue. `end` is null for one that has not ended.
+   */
+  readonly queue: readonly { readonly op: number; readonly end: Ended | null }[];
+  readonly legs: readonly PathLeg[];
+  /** The operation's other calls to stores. They ran in parallel with the path, or in the background after it. */
+  readonly others: readonly RpcCall[];
+}
+
+export function criticalPathOf(query: Query, lifetime: OpLifetime): CriticalPath {
+  const { op, client, started, ended, to } = lifetime;
+  const timeout = microsOf(query.world.settings['client.rpc-timeout']);
+  const replySpan = { from: started.at, to: Math.min(query.world.at, to + timeout) };
+  const calls = callsOf(query, client, replySpan).filter(
+    ({ sent }) => sent.at <= to && !isRoutine(sent),
+  );
+  const own = calls.filter(({ sent }) => routeOf(query, sent)?.event.op === op);
+  const queue = queueOf(query, lifetime);
+  const begun = queue.length === 0 ? started.at : queue.at(-1)?.end?.at;
+  if (begun === undefined) return { queue, legs: [], others: [] };
+
+  const walk = { asked: query, op, begun, calls, own };
+  // A client can be set up to be killed at a given step of its commit. In that case, the path ends at that step.
+  const [trap = null] = during(query, 'client/trap-met', { from: to, to }, (each) =>
+    isTagged(each, op),
+  );
+  const final = ended ?? trap;
+  const open = final === null ? (heldLeg(walk, null) ?? openLeg(walk, lifetime)) : null;
+  const input = open?.start ?? (final && inputOf(query, final));
+  const legs = [...legsTo(walk, input), ...(open === null ? [] : [open])];
+  const others = own.filter(
+    (call) => !legs.some((leg) => leg.type === 'call' && leg.call === call),
+  );
+  return { queue, legs, others };
+}
+
+/** Whether this is a background call that no operation waits for, such as a transaction's heartbeat. */
+export const isRoutine = ({ event }: RpcCall['sent']): boolean =>
+  (event.message.type === 'pd-request' && isRoutineCall(event.message.id)) ||
+  ['txn-heart-beat', 'report-min-start-ts'].includes(requestType(event.message));
+
+const isTagged = ({ event }: JournalRecord, op: number): boolean =>
+  'op' in event && event.op === op;
+
+/**
+ * Returns the operations that this one had to wait for. A client runs the steps of its transactions one at a time, and
+ * later requests queue up behind them.
+ */
+function queueOf(query: Query, { op, client, started, to }: OpLifetime): CriticalPath['queue'] {
+  const isBusy = (record: JournalRecord): boolean =>
+    record.n > started.n && (record.event.type === 'network/sent' || isTagged(record, op));
+  if (inputOf(query, started).some(isBusy)) return [];
+  const booted = last(query, 'node/booted', started, ({ event }) => event.node === client);
+  const isStep = ({ n, id, event }: RecordOf<'client/op-started' | 'client/op-ended'>): boolean =>
+    id.node === client && n > (booted?.n ?? -1) && isSessionRequest(event.request);
+  // The queue is served in order, so the search can start at the last request that ended before this one began.
+  const done = last(query, 'client/op-ended', started, isStep)?.event.op;
+  const first = last(query, 'client/op-started', started, ({ event }) => event.op === done);
+  const since = { from: (first ?? booted)?.at ?? 0, to };
+  const ends = during(query, 'client/op-ended', since, isStep);
+  const ahead = during(query, 'client/op-started', since, isStep).filter(({ n }) => n < started.n);
+  const queue = [];
+  let turn: JournalRecord = started;
+  for (const [i, { event }] of ahead.entries()) {
+    const end = ends.find((each) => each.event.op === event.op);
+    if (end !== undefined && end.n < started.n) continue;
+    const later = new Set(ahead.slice(i).map((each) => each.event.op));
+    // A read outside a transaction does not block the queue.
+    if (event.request.type === 'read' && !isInTransaction(query, turn, later)) continue;
+    queue.push({ op: event.op, end: end ?? null });
+    if (end === undefined) break;
+    turn = end;
+  }
+  return queue;
+}
+
+/** Whether a request can be a step of a transaction. */
+export const isSessionRequest = (request: ClientRequest): boolean =>
+  !isRaw(request) &&
+  request.type !== 'gc' &&
+  (request.type !== 'read' || (request.at === null && request.read?.type !== 'stale'));
+
+/** Whether the client had a transaction open when it made this record. The operations in `later` are ignored. */
+function isInTransaction(query: Query, record: JournalRecord, later: ReadonlySet<number>): boolean {
+  const { node } = record.id;
+  const edges = (['client/txn-begun', 'client/txn-ended'] as const).map((type) =>
+    last(query, type, record, ({ id, event }) => id.node === node && !later.has(event.op)),
+  );
+  const booted = last(query, 'node/booted', record, ({ event }) => event.node === node);
+  return latest([...edges, booted])?.event.type === 'client/txn-begun';
+}
+
+interface Walk {
+  readonly asked: Query;
+  readonly op: number;
+  /** When the operation left the queue. */
+  readonly begun: Micros;
+  /** All calls of the client, and those among them that this operation sent to stores. */
+  readonly calls: readonly RpcCall[];
+  readonly own: readonly RpcCall[];
+}
+
+/** Returns the chain of calls and sleeps that led up to `end`, oldest first. */
+function legsTo(walk: Walk, end: InputRecords | null): PathLeg[] {
+  const legs: PathLeg[] = [];
+  for (let input = end; input !== null && input[0].at > walk.begun;) {
+    const leg = legBefore(walk, input);
+    if (leg !== null) legs.unshift(leg);
+    input = leg?.start ?? null;
+  }
+  return legs;
+}
+
+/** Whether the leg includes a sleep other than a backoff: it is a `rest`, or the client slept after a call's answer. */
+function hasSlept({ asked }: Walk, leg: PathLeg): boolean {
+  if (leg.type !== 'call' || leg.end === null) return leg.type === 'rest';
+  const [{ at, id }] = leg.end;
+  return isAnswered(asked, leg.call, at - 1) && pauseAt(asked, id.node, at) === null;
+}
+
+/** Returns the hold in which the commit waited until `end`, or still waits if `end` is null. */
+function heldLeg({ asked, op }: Walk, end: InputRecords | null): PathLeg | null {
+  const limit = end?.[0] ?? asked.world.at;
+  const isOurs = (each: JournalRecord): boolean =>
+    isTagged(each, op) && each.n < (end?.[0].n ?? Infinity);
+  const held = last(asked, 'client/commit-held', limit, isOurs);
+  if (held === null) return null;
+  const continued = last(asked, 'client/commit-continued', limit, isOurs);
+  return held.n > (continued?.n ?? -1) ? { type: 'held', start: inputOf(asked, held), end } : null;
+}
+
+/** Returns the call or sleep that the client was waiting for until `end`, or null if it cannot be determined. */
+function legBefore(walk: Walk, end: InputRecords): PathLeg | null {
+  const { asked, op, begun, calls, own } = walk;
+  const held = heldLeg(walk, end);
+  if (held !== null) return held;
+  const trigger = triggerOf(asked, end, begun);
+  if (trigger === null) return null;
+  const callLeg = (call: RpcCall): PathLeg => ({
+    type: 'call',
+    call,
+    start: inputOf(asked, call.sent),
+    end,
+  });
+  if (trigger.event.type === 'network/sent') {
+    const id = callId({ ...trigger, event: trigger.event });
+    const call = calls.find(({ sent }) => callId(sent) === id);
+    if (call !== undefined) return callLeg(call);
+  }
+  if (trigger.id.node !== end[0].id.node) return null;
+  // A timer woke the client. `trigger` is the first of the records that the client wrote when it set that timer.
+  const start = inputOf(asked, trigger);
+  const backoff = recordsIn(start, 'client/backed-off').find((each) => isTagged(each, op));
+  if (backoff !== undefined) return { type: 'backoff', backoff, start, end };
+  const silent = calls.filter(
+    (call) =>
+      start.some(({ n }) => n === call.sent.n) &&
+      (own.includes(call) || isPdNode(call.sent.event.to)) &&
+      // An answer that arrives at the instant of the timeout comes too late.
+      (!isAnswered(asked, call, end[0].at - 1) ||
+        pauseAt(asked, trigger.id.node, end[0].at) !== null),
+  );
+  const node = failureIn(end, op)?.node;
+  const call = silent.find(({ sent }) => sent.event.to === node) ?? silent[0];
+  return call === undefined ? { type: 'rest', start, end } : callLeg(call);
+}
+
+const isAnswered = (query: Query, { reply }: RpcCall, by: Micros): boolean =>
+  reply !== null && deliveryOf(query, reply, by)?.event.type === 'network/delivered';
+
+/**
+ * Returns the `timed-out` or `unreachable` error if these records show that the operation gave up on a call. The error
+ * is reported either with the backoff that follows or with the operation's outcome.
+ */
+export function failureIn(input: InputRecords | null, op: number) {
+  const errors = (input ?? []).flatMap(({ event }) => {
+    if (event.type === 'client/backed-off' && event.op === op) return [event.error];
+    if (event.type !== 'client/op-ended' || event.op !== op || event.outcome.status === 'ok')
+      return [];
+    const { why } = event.outcome;
+    return [why.type === 'gave-up' ? why.last : why];
+  });
+  return errors.find((each) => each.type === 'timed-out' || each.type === 'unreachable');
+}
+
+const CLEANUP: readonly string[] = [
+  'rollback',
+  'pessimistic-rollback',
+  'resolve-lock',
+  'resolve-lock-lite',
+];
+
+/**
+ * Returns the oldest call or backoff that an unfinished operation is still waiting for. Rollbacks and lock resolution
+ * are chosen only if there is nothing else, because they usually run in the background.
+ */
+function openLeg(walk: Walk, { client, to }: OpLifetime): PathLeg | null {
+  const { asked, op, begun, calls, own } = walk;
+  const now = pauseAt(asked, client, to)?.at ?? to;
+  const backoffs = during(asked, 'client/backed-off', { from: begun, to }, (each) =>
+    isTagged(each, op),
+  );
+  const givenUp = new Set(
+    backoffs.flatMap((backoff) => {
+      const leg = legBefore(walk, inputOf(asked, backoff));
+      return leg?.type === 'call' ? [leg.call] : [];
+    }),
+  );
+  const ours = calls.filter((call) => own.includes(call) || isPdCallFor(walk, call));
+  // A transfer that starts over no longer waits for the calls of its last attempt.
+  const restart = backoffs.findLast(({ event }) => event.kind === 'txnRestart')?.n ?? -1;
+  const waiting: PathLeg[] = [
+    ...ours
+      .filter(
+        (call) => call.sent.n > restart && !givenUp.has(call) && !isAnswered(asked, call, now),
+      )
+      .map(
+        (call) => ({ type: 'call', call, start: inputOf(asked, call.sent), end: null }) as const,
+      ),
+    ...backoffs
+      .filter(({ at, event }) => at + microsOf(event.waitMs) > now)
+      .map(
+        (backoff) =>
+          ({ type: 'backoff', backoff, start: inputOf(asked, backoff), end: null }) as const,
+      ),
+  ].toSorted((a, b) => a.start[0].n - b.start[0].n);
+  const isCleanup = (leg: PathLeg | null): boolean =>
+    leg?.type === 'backoff' && leg.backoff.event.kind !== 'txnRestart'
+      ? isCleanup(legBefore(walk, leg.start))
+      : leg?.type === 'call' && CLEANUP.includes(requestType(leg.call.sent.event.message));
+  const work = waiting.filter((leg) => !isCleanup(leg));
+  // The heartbeat that keeps a lock alive also calls PD on behalf of this operation, but the operation does not wait
+  // for it. A heartbeat sleeps before it calls, so prefer a call or backoff with no such sleep among its causes.
+  const isAwake = ({ start }: PathLeg): boolean =>
+    !legsTo(walk, start).some((leg) => hasSlept(walk, leg));
+  const found = work.find(isAwake) ?? work[0] ?? waiting[0];
+  // If nothing is outstanding, the client must be sleeping. Fall back to its most recent call or backoff.
+  const call = ours.at(-1);
+  const backoff = backoffs.at(-1);
+  if (found !== undefined) return found;
+  if (backoff !== undefined && backoff.n > (call?.sent.n ?? -1))
+    return { type: 'backoff', backoff, start: inputOf(asked, backoff), end: null };
+  return call === undefined
+    ? null
+    : { type: 'call', call, start: inputOf(asked, call.sent), end: null };
+}
+
+/**
+ * Whether this is a call to PD that was made for the operation. A queued operation starts as soon as the previous one
+ * ends, possibly without writing a record of its own. So a call that traces back to that ending counts too.
+ */
+const isPdCallFor = ({ asked, op, begun }: Walk, { sent }: RpcCall): boolean =>
+  isPdNode(sent.event.to) &&
+  originOf(asked, sent).some(
+    (each) => isTagged(each, op) || (each.at === begun && each.event.type === 'client/op-ended'),
+  );
+
+/**
+ * Returns the records that tell which operation a call to PD was made for, since the call itself does not say. It
+ * follows the chain of causes backward until it reaches records that have an operation id.
+ */
+export function originOf(query: Query, sent: SendRecord): JournalRecord[] {
+  const timeout = microsOf(query.world.settings['client.rpc-timeout']);
+  for (let input = inputOf(query, sent); ;) {
+    const named = input.filter(({ event }) => 'op' in event);
+    if (named.length > 0) return named;
+    const trigger = triggerOf(query, input, input[0].at - 2 * timeout);
+    if (trigger === null) return [];
+    const id =
+      trigger.event.type === 'network/sent' ? callId({ ...trigger, event: trigger.event }) : null;
+    const isCall = (each: SendRecord): boolean =>
+      each.id.node === sent.id.node && callId(each) === id;
+    const earlier =
+      trigger.id.node === sent.id.node ? trigger : last(query, 'network/sent', trigger, isCall);
+    if (earlier === null) return [];
+    input = inputOf(query, earlier);
+  }
+}

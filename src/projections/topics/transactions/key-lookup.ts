@@ -1,0 +1,78 @@
+// Looks up a transactional key's Region and versions. Versions come from the Region's leader or, if it has none, from the
+// store where they last changed.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import { encodeKey } from '../../../tikv/mvcc/key.ts';
+import { boundOf, type KeySpace } from '../../../tikv/raftstore/key-space.ts';
+import { versionsOn, type KeyVersions } from '../../state/mvcc.ts';
+import { leaderOf } from '../cluster/selectors.ts';
+import { mapRegions, regionAt } from '../cluster/region-map.ts';
+import { untilChange } from '../../state/until-change.ts';
+import type { StableWorld, World } from '../../state/world.ts';
+
+/** The Region that holds a transactional key. */
+export const regionOfKey = (world: World, key: Bytes): RegionId | null =>
+  regionAt(mapRegions(world), encodeKey(key));
+
+/** Returns the store that leads the key's Region, or null if there is no leader. */
+export function leaderOfKey(world: World, key: Bytes): NodeId | null {
+  const home = regionOfKey(world, key);
+  return home === null ? null : (leaderOf(world, home)?.store ?? null);
+}
+
+/** Returns the store to read a key's versions from, or null if its Region has no leader and no store has any. */
+export function storeOfKey(world: World, key: Bytes): NodeId | null {
+  const leader = leaderOfKey(world, key);
+  if (leader !== null) return leader;
+  const { versions } = world.transactions;
+  return Object.keys(versions).find((store) => versionsOn(world.transactions, store, key)) ?? null;
+}
+
+/** Like `versionsNow`, but for a single key. */
+export function versionsOfKey(world: World, key: Bytes): KeyVersions | null {
+  const leader = leaderOfKey(world, key);
+  const stores = leader === null ? Object.keys(world.transactions.versions) : [leader];
+  const rows = stores.flatMap((store) => versionsOn(world.transactions, store, key) ?? []);
+  return rows.toSorted((a, b) => b.changedAt - a.changedAt)[0] ?? null;
+}
+
+const allVersions = untilChange((world) => findVersions(world, null));
+
+/** Returns the versions of every key in one Region or in all, in key order, as each Region's leader has them. */
+export const versionsNow = (world: World, only: RegionId | null = null): readonly KeyVersions[] =>
+  only === null ? allVersions(world) : findVersions(world, only);
+
+function findVersions(world: StableWorld, only: RegionId | null): KeyVersions[] {
+  const regions = mapRegions(world);
+  const leaders = new Map<RegionId, NodeId | undefined>();
+  const leaderIn = (region: RegionId): NodeId | undefined => {
+    if (!leaders.has(region)) leaders.set(region, leaderOf(world, region)?.store);
+    return leaders.get(region);
+  };
+  const found = new Map<Bytes, KeyVersions>();
+  for (const [store, rows] of Object.entries(world.transactions.versions))
+    for (const row of rows) {
+      const home = regionAt(regions, encodeKey(row.key));
+      if (home === null || (only !== null && home !== only)) continue;
+      const leader = leaderIn(home);
+      if (leader !== undefined && leader !== store) continue;
+      // Without a leader, use the replica that has applied the most.
+      if ((found.get(row.key)?.changedAt ?? -1) < row.changedAt) found.set(row.key, row);
+    }
+  return [...found.values()].toSorted((a, b) => (a.key < b.key ? -1 : 1));
+}
+
+/** Returns every key that has data on some store, keyed by its encoded form. */
+export function heldKeys(
+  world: StableWorld,
+): Map<Bytes, { readonly space: KeySpace; readonly key: Bytes }> {
+  const found = new Map<Bytes, { space: KeySpace; key: Bytes }>();
+  for (const { data } of Object.values(world.regions))
+    for (const [key] of data) found.set(boundOf('raw', key), { space: 'raw', key });
+  const txn = new Set<Bytes>();
+  for (const rows of Object.values(world.transactions.versions))
+    for (const { key, writes } of rows) if (writes.length > 0) txn.add(key);
+  for (const key of txn) found.set(encodeKey(key), { space: 'txn', key });
+  return found;
+}

@@ -1,0 +1,28 @@
+// Quotes bytes as a single word of a console command, for commands and for sentences that cite one.
+// `lab/syntax/line-tokens.ts` parses it back.
+
+import { bytesOf, textOf, type Bytes } from '../../../base/bytes.ts';
+import { printable } from '../../../base/printable.ts';
+
+/** A word that needs no quotes. */
+const UNQUOTED = /^[A-Za-z0-9_][A-Za-z0-9_./@+-]*$/;
+/** These words are keywords wherever a key or a value is expected. */
+const RESERVED: readonly string[] = ['to', 'limit', 'from', 'at'];
+/** Matches a backslash, a quote, or anything but printable ASCII, first as one byte and then as one UTF-8 character. */
+const SPECIAL_BYTE = /[\\']|[^ -~]/g;
+const SPECIAL_CHARACTER = /[\\']|[^ -~][\x80-\xbf]*/g;
+const ESCAPES: Readonly<Record<string, string>> = {
+  '\n': '\\n',
+  '\t': '\\t',
+  '\r': '\\r',
+  '\\': '\\\\',
+  "'": "\\'",
+};
+
+/** Returns the bytes unquoted if they parse back unchanged, and quoted otherwise. */
+export function wordOf(bytes: Bytes): string {
+  if (UNQUOTED.test(bytes) && !RESERVED.includes(bytes)) return bytes;
+  // In binary data, bytes that happen to spell a character are escaped like their neighbors.
+  const piece = bytesOf(textOf(bytes)) === bytes ? SPECIAL_CHARACTER : SPECIAL_BYTE;
+  return `'${bytes.replace(piece, (found) => ESCAPES[found] ?? printable(found))}'`;
+}

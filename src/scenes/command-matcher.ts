@@ -1,0 +1,62 @@
+// Recognizes when a student issues one of a lesson step's commands, whether from a menu, a key or the console, and
+// however it is spelled.
+
+import { printCommand } from '../lab/commands/print-command.ts';
+import { readLine } from '../lab/console/console.ts';
+import { consoleNamesIn } from '../lab/console/world-names.ts';
+import type { World } from '../projections/state/world.ts';
+import type { Command } from '../sim/command.ts';
+import type { SceneStep } from './scene-format.ts';
+import { isActionOf } from './step-actions.ts';
+import type { SceneLab } from './step-parts.ts';
+
+type Evaluator = Pick<SceneLab, 'evaluate'>;
+
+export type CommandMatcher = (issued: Command | string) => Promise<boolean>;
+
+/** The step's lines are parsed up front, because `kill {leader('r1')}` means something else after the kill. */
+export async function commandMatcher(
+  step: SceneStep,
+  world: World,
+  lab: Evaluator,
+): Promise<CommandMatcher> {
+  const canonical = async (issued: Command | string): Promise<string | null> => {
+    const command = typeof issued === 'string' ? await commandOf(issued, world, lab) : issued;
+    return command && printCommand(withSortedGroups(command));
+  };
+  const expected = await Promise.all(
+    step.do.filter((line) => isActionOf(step, line)).map(canonical),
+  );
+  return async (issued) => {
+    const line = await canonical(issued);
+    return line !== null && expected.includes(line);
+  };
+}
+
+function withSortedGroups(command: Command): Command {
+  if (command.type !== 'partition') return command;
+  const groups = command.groups.map((group) => group.toSorted());
+  if (!command.oneWay) groups.sort((a, b) => (a.join() < b.join() ? -1 : 1));
+  return { ...command, groups };
+}
+
+/** The parser cannot await an expression's value, so the line is parsed again after each value that it needs is evaluated. */
+async function commandOf(line: string, world: World, lab: Evaluator): Promise<Command | null> {
+  const values = new Map<string, { readonly text: string }>();
+  for (;;) {
+    const missing: string[] = [];
+    const read = readLine(line, {
+      ...consoleNamesIn(world),
+      value(expression) {
+        if (!values.has(expression)) missing.push(expression);
+        return values.get(expression) ?? { problem: '' };
+      },
+    });
+    const [expression] = missing;
+    if (expression === undefined)
+      return read.ok && read.action.type === 'command' ? read.action.command : null;
+    const found = await lab.evaluate(expression);
+    if (!found.ok || typeof found.value === 'object') return null;
+    values.set(expression, { text: String(found.value) });
+  }
+}

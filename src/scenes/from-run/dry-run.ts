@@ -1,0 +1,57 @@
+// An in-memory cluster with a narrator, used to generate a lesson from a run. It can be copied, so that the next action
+// can be tried in several ways.
+
+import { forkPoint } from '../../lab/in-memory/fork.ts';
+import { ClusterLab } from '../../lab/lab.ts';
+import type { Narration } from '../../projections/explanations/narrator/narration.ts';
+import { narrateTraffic } from '../../projections/explanations/narrator/traffic.ts';
+import { Conductor } from '../../sim/conductor.ts';
+import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
+import type { Violation } from '../../sim/judges/judge.ts';
+import { memoryHosts, type MemoryHosts } from '../../sim/memory-hosts.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import type { ClusterStart } from '../../sim/recording.ts';
+
+declare function structuredClone<T>(value: T): T;
+
+export class LessonDryRun {
+  lab: ClusterLab = new ClusterLab({ loom: 'scene', build: '' });
+  readonly violations: Violation[] = [];
+  #disks: MemoryHosts = memoryHosts();
+  readonly #monitor = new InvariantMonitor();
+
+  static async start(plan: ClusterStart): Promise<LessonDryRun> {
+    const dryRun = new LessonDryRun();
+    const onRecords = (records: readonly JournalRecord[]): void => {
+      dryRun.lab.take(records);
+      dryRun.#judge(records);
+    };
+    dryRun.lab.attach(await Conductor.start({ ...plan, hosts: dryRun.#disks, onRecords }));
+    return dryRun;
+  }
+
+  /** The workbench's headline at this moment. */
+  narration(): Narration {
+    return narrateTraffic(this.lab.world, this.lab.conductor.now, this.violations);
+  }
+
+  /** Returns a function that makes copies of this moment. The original must not run any further. */
+  async freeze(): Promise<() => Promise<LessonDryRun>> {
+    const fork = await forkPoint(this.lab, this.#disks);
+    const judged = this.#monitor.save();
+    return async () => {
+      const copy = new LessonDryRun();
+      copy.#monitor.load(structuredClone(judged));
+      copy.violations.push(...this.violations);
+      copy.lab = await fork(
+        (records) => copy.#judge(records),
+        (disks) => (copy.#disks = disks),
+      );
+      return copy;
+    };
+  }
+
+  #judge(records: readonly JournalRecord[]): void {
+    this.violations.push(...this.#monitor.observe(records));
+  }
+}

@@ -1,0 +1,133 @@
+// Summarizes a cluster's state without times or ids, so that a generated lesson can be compared with its source run.
+
+import type { Bytes } from '../../base/bytes.ts';
+import { equalPlain } from '../../base/plain.ts';
+import type { Narration } from '../../projections/explanations/narrator/narration.ts';
+import type { KeyVersions } from '../../projections/state/mvcc.ts';
+import { isSetupOp } from '../../projections/state/samples.ts';
+import type { World } from '../../projections/state/world.ts';
+import { unitsOf } from '../../projections/topics/attempts/units.ts';
+import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
+import { hasLoad, leaderOf } from '../../projections/topics/cluster/selectors.ts';
+import { mapRegions } from '../../projections/topics/cluster/region-map.ts';
+import { versionsNow } from '../../projections/topics/transactions/key-lookup.ts';
+import { heldLocks } from '../../projections/topics/transactions/transaction.ts';
+import { isLoadOp } from '../../tikv/client/load-runner.ts';
+import type { NodeId } from '../../tikv/ids.ts';
+import type { LessonDryRun } from './dry-run.ts';
+
+/** A difference in one aspect counts more than differences in all the later ones. */
+const WEIGHTS = {
+  keys: 512,
+  violations: 256,
+  nodes: 128,
+  regions: 64,
+  steps: 32,
+  answers: 16,
+  replicas: 8,
+  leaders: 4,
+  locks: 2,
+  headline: 1,
+  // A load's writes depend on every message's timing, so no choice of waits could repeat them.
+  loadedKeys: 0,
+} as const;
+
+export type FingerprintAspect = keyof typeof WEIGHTS;
+
+export interface Fingerprint extends Readonly<Record<FingerprintAspect, unknown>> {
+  readonly leaders: {
+    /** Each Region's start key, and the store that leads it. */
+    readonly ofRegions: readonly (readonly [Bytes, NodeId | null])[];
+    readonly ofPd: NodeId | null;
+  };
+}
+
+export function fingerprintOf(
+  dryRun: LessonDryRun,
+  narration: Narration = dryRun.narration(),
+): Fingerprint {
+  const { world, conductor } = dryRun.lab;
+  const regions = mapRegions(world);
+  const hadLoad = conductor.commands.some(({ command }) => command.type === 'load');
+  const keys = {
+    raw: regions.flatMap(({ id }) => world.regions[id]?.data ?? []),
+    transactional: versionsNow(world).flatMap(committedPair),
+  };
+  return {
+    keys: hadLoad ? null : keys,
+    loadedKeys: hadLoad ? keys : null,
+    violations: dryRun.violations.length > 0,
+    nodes: Object.values(world.nodes).map(({ id, status }) => [
+      id,
+      status,
+      Boolean(world.clients[id]?.load),
+    ]),
+    regions: regions.map(({ region }) => region.startKey),
+    steps: conductor.commands.some(({ mark }) => mark?.step) && !hadLoad ? stepsIn(world) : null,
+    answers: answersIn(world, hadLoad),
+    replicas: regions.map(({ voters }) => voters.toSorted()),
+    leaders: {
+      ofRegions: regions.map(({ id, region }) => [
+        region.startKey,
+        leaderOf(world, id)?.store ?? null,
+      ]),
+      ofPd: pdLeader(world),
+    },
+    locks: hasLoad(world) ? [] : heldLocks(world).map(({ key }) => key),
+    headline: [
+      narration.kind,
+      narration.pace === 'rest',
+      narration.claims.flatMap((claim) => (claim.type === 'traffic' ? [claim.limit?.type] : [])),
+    ],
+  };
+}
+
+function committedPair({ key, writes, values }: KeyVersions): [Bytes, Bytes][] {
+  const newest = writes.find(({ writeType }) => writeType === 'Put' || writeType === 'Delete');
+  if (newest?.writeType !== 'Put') return [];
+  const long = values.find(({ startTs }) => startTs === newest.startTs);
+  return [[key, newest.shortValue ?? long?.value ?? '']];
+}
+
+/** Returns the contents of the steps table, without timestamps. */
+const stepsIn = (world: World): unknown => [
+  unitsOf(world)
+    .filter(({ isSetup }) => !isSetup)
+    .map(({ status, attempts }) => [
+      status,
+      attempts.flatMap(({ steps }) =>
+        steps.map(({ does, values, failure, endN }) => [does, values, !failure, endN === null]),
+      ),
+    ]),
+  heldLocks(world).map(({ isExpired }) => isExpired),
+];
+
+/** For each client, returns the number of open user requests and the outcome of the last one. */
+function answersIn(world: World, hadLoad: boolean): unknown {
+  const isOwn = ({ op }: { readonly op: number }): boolean =>
+    !isLoadOp(op) && !isSetupOp(world, op);
+  return Object.values(world.clients).map(({ open, ended }) => {
+    // A load pushes the user's requests out of the list of ended requests.
+    const outcome = hadLoad ? null : ended.findLast(isOwn)?.outcome;
+    const result = outcome?.status === 'ok' ? outcome.result : {};
+    const read = 'value' in result ? result.value : 'pairs' in result ? result.pairs : null;
+    return [open.filter(isOwn).length, outcome?.status ?? null, read];
+  });
+}
+
+export const differences = (a: Fingerprint, b: Fingerprint): FingerprintAspect[] =>
+  (Object.keys(WEIGHTS) as FingerprintAspect[]).filter(
+    (aspect) => !equalPlain(a[aspect], b[aspect]),
+  );
+
+/** PD and Raft change these by themselves, and the narrator follows them. */
+const HOUSEKEEPING: readonly FingerprintAspect[] = ['regions', 'replicas', 'leaders', 'headline'];
+
+export const differInHousekeepingOnly = (a: Fingerprint, b: Fingerprint): boolean =>
+  differences(a, b).every((aspect) => HOUSEKEEPING.includes(aspect));
+
+export const distance = (a: Fingerprint, b: Fingerprint): number =>
+  differences(a, b).reduce((sum, aspect) => sum + WEIGHTS[aspect], 0);
+
+/** At this distance, only the narrator's words differ. */
+export const CLOSE_ENOUGH: number = WEIGHTS.headline;

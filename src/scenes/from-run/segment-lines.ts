@@ -1,0 +1,165 @@
+// Converts the commands of a recorded segment into a lesson's `setup` and `do` lines, mapping ids to those of the
+// lesson's cluster.
+// Untranslated file: it writes console lines.
+
+import { printCommand } from '../../lab/commands/print-command.ts';
+import { printTry } from '../../lab/commands/print-try-request.ts';
+import { printDuration } from '../../lab/syntax/print-duration.ts';
+import { STAGED_ACTIONS } from '../../projections/explanations/actions/offer.ts';
+import { flightSentBy } from '../../projections/state/flights.ts';
+import { tsPosition, timestampAt } from '../../projections/state/mvcc.ts';
+import type { World } from '../../projections/state/world.ts';
+import { leaderOf } from '../../projections/topics/cluster/selectors.ts';
+import { mapRegions, regionAt } from '../../projections/topics/cluster/region-map.ts';
+import { isUserIssuable, type Command } from '../../sim/command.ts';
+import { isUnseen } from '../../sim/mark.ts';
+import type { TimedCommand } from '../../sim/recording.ts';
+import { SECOND, type Micros, type RegionId } from '../../tikv/ids.ts';
+import { tryRequestsBehind } from './action-lines.ts';
+import type { RunSegment } from './segments.ts';
+import { roundDuration } from './waits.ts';
+
+/** The longest pause needed between two commands that Loom issues itself. */
+const LONGEST_PAUSE: Micros = 5 * SECOND;
+
+/** Returns the lines for commands that Loom issued, with a wait wherever time passed before the next one or `end`. */
+export function setupLines(commands: readonly TimedCommand[], end: Micros): string[] {
+  const typed = commands.filter(({ command }) => isUserIssuable(command));
+  // Only `try prepare` marks the sample keys as converted.
+  const converts = typed.some(({ mark }) => mark?.role === 'convert');
+  const rest = typed.filter(({ mark }) => mark?.role !== 'convert');
+  const lines = rest.flatMap(({ at, command, mark }, i) => {
+    const next = rest[i + 1];
+    const pause = (next?.at ?? end) - at;
+    const line = printCommand(command);
+    if (command.type !== 'request')
+      return pause > 0
+        ? [line, `wait ${roundDuration(Math.min(pause, LONGEST_PAUSE), Math.ceil)}`]
+        : [line];
+    // A client works through its requests in order.
+    const isQueued = next?.command.type === 'request' && next.command.client === command.client;
+    // After a fault, the cluster may never be quiet.
+    const done = mark?.isOpening ? 'quiet()' : `client('${command.client}').last.ended`;
+    return pause > 0 && !isQueued ? [line, `wait until ${done}`] : [line];
+  });
+  return converts ? [...lines, 'try prepare'] : lines;
+}
+
+const MILLISECOND: Micros = 1000;
+
+const isReadAtTimestamp = (command: Command): boolean =>
+  command.type === 'request' && command.request.type === 'read' && command.request.at !== null;
+
+/**
+ * A schedule's opening refers to Regions, leaders and timestamps that are valid only at specific times, so a lesson
+ * replays it to the millisecond, from time zero.
+ */
+export const isTimedOpening = ({ unseen }: RunSegment): boolean =>
+  unseen.some(({ command }) => command.type === 'admin' || isReadAtTimestamp(command)) &&
+  unseen.every(({ at, command }) => at % MILLISECOND === 0 && isUserIssuable(command));
+
+export function timedLines(commands: readonly TimedCommand[], end: Micros): string[] {
+  const waitLine = (pause: Micros): string[] => (pause > 0 ? [`wait ${printDuration(pause)}`] : []);
+  return [
+    ...commands.flatMap(({ at, command }, i) => [
+      ...waitLine(at - (commands[i - 1]?.at ?? 0)),
+      printCommand(command),
+    ]),
+    ...waitLine(Math.min(end - (commands.at(-1)?.at ?? 0), LONGEST_PAUSE)),
+  ];
+}
+
+/** If the action targets a message in flight, returns a line that waits for a similar message in the lesson. */
+export function messageWaits({ commands, before }: RunSegment): string[] {
+  return commands.slice(0, 1).flatMap(({ command }) => {
+    const flight = flightOf(command, before);
+    if (flight === undefined) return [];
+    const { kind, from, to } = flight;
+    return `wait until messages().some(m => m.kind == '${kind}' && m.from == '${from}' && m.to == '${to}')`;
+  });
+}
+
+const flightOf = (command: Command, world: World): ReturnType<typeof flightSentBy> =>
+  command.type !== 'outside' && 'message' in command && command.message !== null
+    ? flightSentBy(world, command.message)
+    : undefined;
+
+/** `world` is the lesson's world just before the action. */
+export function actionLines(
+  segment: RunSegment,
+  world: World,
+): { readonly setup: string[]; readonly do: string[] } {
+  const { before, request: recorded } = segment;
+  const commands = segment.commands.map((timed) => ({
+    ...timed,
+    command: withIdsOf(world, timed.command, before),
+  }));
+  const [fitting] = tryRequestsBehind(world, commands);
+  // A staged action controls the timing of its commands, which separate lines cannot do.
+  const tryRequest = STAGED_ACTIONS.some((type) => type === recorded?.type)
+    ? recorded
+    : recorded && fitting;
+  // A transfer or split includes its own setup even if it needed none, because the author may delete the earlier step
+  // that did the setup.
+  const needsTry =
+    tryRequest?.type !== 'request' || commands.some(({ mark }) => mark !== undefined);
+  if (tryRequest !== undefined && needsTry) return { setup: [], do: [printTry(tryRequest)] };
+  const found = commands.findIndex((each) => !isUnseen(each));
+  const first = found < 0 ? commands.length : found;
+  return {
+    setup: setupLines(commands.slice(0, first), commands[first]?.at ?? Infinity),
+    do: commands.slice(first).flatMap(({ command }) => linesOf(command, world)),
+  };
+}
+
+/** Reloads and crashes have no console command, but they affect a node the same way as `kill`. */
+function linesOf(command: Command, world: World): string[] {
+  if (command.type === 'crash') return [printCommand({ type: 'kill', node: command.node })];
+  if (command.type !== 'power-cut') return [printCommand(command)];
+  const running = Object.values(world.nodes)
+    .filter(({ status }) => status === 'up' || status === 'paused')
+    // The narrator tells of the last command, which should be about a store.
+    .toSorted((a, b) => Number(a.kind === 'store') - Number(b.kind === 'store'));
+  return [
+    ...running.map(({ id }) => printCommand({ type: 'kill', node: id })),
+    ...(world.holds.length > 0 ? [printCommand({ type: 'release', message: null })] : []),
+    ...running.map(({ id }) => printCommand({ type: 'restart', node: id })),
+  ];
+}
+
+/** Regions, messages and timestamps are numbered sequentially, so their ids differ between the run and the lesson. */
+function withIdsOf(world: World, command: Command, run: World): Command {
+  const regionFor = (id: RegionId): RegionId => {
+    const start = run.regions[id]?.region.startKey;
+    return start === undefined ? id : (regionAt(mapRegions(world), start) ?? id);
+  };
+  const timestampFor = (timestamp: number): number =>
+    timestampAt(world.transactions, Math.floor(tsPosition(run.transactions, timestamp) ?? -1)) ??
+    timestamp;
+  const changes = {
+    region: regionFor,
+    target: regionFor,
+    at: timestampFor,
+    safePoint: timestampFor,
+  };
+  const renumbered = <Fields extends object>(fields: Fields): Fields => {
+    const changed = Object.entries(changes).flatMap(([name, change]) => {
+      const value: unknown = Reflect.get(fields, name);
+      return typeof value === 'number' ? [[name, change(value)]] : [];
+    });
+    return { ...fields, ...Object.fromEntries(changed) };
+  };
+  const flight = flightOf(command, run);
+  const like = world.flights.find(
+    ({ kind, from, to }) => kind === flight?.kind && from === flight.from && to === flight.to,
+  );
+  const isToLeader =
+    command.type === 'admin' && leaderOf(run, command.region)?.store === command.node;
+  const leader = isToLeader ? leaderOf(world, regionFor(command.region)) : null;
+  return {
+    ...renumbered(command),
+    ...('request' in command && { request: renumbered(command.request) }),
+    ...(like && { message: like.sent }),
+    ...(leader && { node: leader.store }),
+  } as Command;
+}

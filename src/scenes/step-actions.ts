@@ -1,0 +1,9 @@
+// Distinguishes a lesson step's real actions from lines that only control randomness, such as setting a timer or latency.
+
+import type { SceneStep } from './scene-format.ts';
+
+const CONTROL_COMMANDS = /^(?:set-timer|latency|link|lag|hold|discard|drop|mutate|config|reseed)\b/;
+
+/** If a step has only control lines, they count as its action. */
+export const isActionOf = (step: SceneStep, line: string): boolean =>
+  !CONTROL_COMMANDS.test(line) || step.do.every((each) => CONTROL_COMMANDS.test(each));

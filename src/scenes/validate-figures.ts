@@ -1,0 +1,178 @@
+// Checks that the parts, marks and handles named by a scene (a lesson or challenge) exist in its pictures.
+
+import { closestWord } from '../base/closest-word.ts';
+import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
+import { mainText } from '../language/authored.ts';
+import { paragraph, t } from '../language/translate.ts';
+import { FIGURES } from '../projections/pictures/figures/all.ts';
+import type { FigureDef } from '../projections/pictures/figures/kit/figure.ts';
+import { series } from '../projections/state/format.ts';
+import {
+  FIGURE_NAMES,
+  figureOf,
+  resolveView,
+  type Picture,
+} from '../projections/pictures/views/names.ts';
+import type { TryHandle, Scene, SceneStep, StepTry } from './scene-format.ts';
+import { shownParts, pictureOf } from './scene-picture.ts';
+import { textSpansOf } from './scene-words.ts';
+import { hasLabelList } from './scene-texts.ts';
+
+type Problem = FieldProblem | null;
+
+/** Returns the first problem found, or null. */
+export function figureProblem(scene: Scene): Problem {
+  return firstOf(scene.script, (step, i) => {
+    const path = ['script', i];
+    const inWorlds = (): Problem =>
+      firstOf(step.ask?.options ?? [], ({ world }, j) =>
+        firstOf(world?.script ?? [], (inner, k) => {
+          const own = inner.picture === undefined && inner.show === undefined ? step : inner;
+          const place = [...path, 'ask', 'options', j, 'world', 'script', k];
+          return marksProblem(pictureOf(scene, own), inner, place);
+        }),
+      );
+    return (
+      // An action is shown in the picture of the step before it.
+      markProblem(pictureOf(scene, scene.script[i - 1]), step.action?.on ?? null, [
+        ...path,
+        'action',
+        'on',
+      ]) ??
+      scheduleMissing(scene, step, path) ??
+      partsProblem(scene, step, path) ??
+      marksProblem(pictureOf(scene, step), step, path) ??
+      inWorlds() ??
+      (step.try === undefined ? null : tryProblem(scene, i, step.try))
+    );
+  });
+}
+
+function firstOf<T>(list: readonly T[], wrong: (each: T, i: number) => Problem): Problem {
+  for (const [i, each] of list.entries()) {
+    const problem = wrong(each, i);
+    if (problem !== null) return problem;
+  }
+  return null;
+}
+
+function notAmong(word: string, known: readonly string[], path: FieldPath, wrong: string): Problem {
+  if (known.includes(word)) return null;
+  const near = closestWord(word, known);
+  const message = paragraph([
+    wrong,
+    known.length === 0 ? t('Remove it.') : t('Use one of: {words}.', { words: series(known) }),
+    near === null ? null : t('Did you mean `{word}`?', { word: near }),
+  ]);
+  return { path, message };
+}
+
+function figureIn(picture: Picture | null): FigureDef | null {
+  const name = figureOf(picture);
+  return name && FIGURES[name];
+}
+
+export const knownParts = (picture: Picture | null): string[] =>
+  Object.keys(figureIn(picture)?.parts ?? resolveView(picture).shows ?? {});
+
+function scheduleMissing(scene: Scene, step: SceneStep, path: FieldPath): Problem {
+  if (pictureOf(scene, step) !== 'schedule' || step.schedule !== undefined) return null;
+  const message = t(
+    "This picture needs a schedule. Add `schedule: '{ text: lost-update }'` to the step.",
+  );
+  return { path, message };
+}
+
+function partsProblem(scene: Scene, step: SceneStep, path: FieldPath): Problem {
+  const known = knownParts(pictureOf(scene, step));
+  return firstOf(shownParts(scene, step), (part, i) =>
+    notAmong(
+      part,
+      known,
+      [...(step.show === undefined ? [] : path), 'show', i],
+      t('This picture has no part `{part}`.', { part: part.slice(0, 40) }),
+    ),
+  );
+}
+
+export const knownMarks = (picture: Picture | null): string[] =>
+  Object.keys((figureIn(picture) ?? resolveView(picture)).marks ?? {});
+
+function markProblem(picture: Picture | null, ref: string | null, path: FieldPath): Problem {
+  const word = /^mark:([a-z-]+)$/.exec(ref ?? '')?.[1];
+  if (word === undefined) return null;
+  const message = t('This picture has no mark `{word}`.', { word: word.slice(0, 40) });
+  return notAmong(word, knownMarks(picture), path, message);
+}
+
+function marksProblem(picture: Picture | null, step: SceneStep, path: FieldPath): Problem {
+  return (
+    firstOf(step.highlight, (ref, i) => markProblem(picture, ref, [...path, 'highlight', i])) ??
+    firstOf(textSpansOf(mainText(step.say)), ({ ref }) =>
+      markProblem(picture, ref, [...path, 'say']),
+    )
+  );
+}
+
+export function knownHandles(picture: Picture | null): readonly string[] {
+  const figure = figureIn(picture);
+  return figure === null ? (resolveView(picture).handles ?? []) : Object.keys(figure.handles);
+}
+
+function tryProblem(scene: Scene, index: number, { from, handles }: StepTry): Problem {
+  const { script, challenge } = scene;
+  const path = ['script', index, 'try'];
+  const picture = pictureOf(scene, script[index]);
+  const figure = figureIn(picture);
+  const known = knownHandles(picture);
+  // A handle with no position in the picture needs a slider, and only figures have sliders.
+  if (figure === null && (known.length === 0 || handles.some(({ on }) => on === undefined))) {
+    const figures = series(FIGURE_NAMES);
+    return {
+      path,
+      message: t('This try needs a figure. Set `picture` to one of: {figures}.', { figures }),
+    };
+  }
+  const isPremise = script[index]?.ask === null && (script[index + 1]?.ask ?? null) !== null;
+  if (isPremise || (challenge !== null && index === script.length - 1))
+    return {
+      path,
+      message: t(
+        'Nobody would see this try, because a question or the challenge opens with this step. Move it to another step.',
+      ),
+    };
+  const earlier = script.slice(0, index + 1).map(({ id }) => id);
+  const noStep = t('There is no such step up to here.');
+  return (
+    (from === undefined ? null : notAmong(from, earlier, [...path, 'from'], noStep)) ??
+    firstOf(handles, (handle, i) => {
+      const place = [...path, 'handles', i];
+      const where = handle.on?.split(':')[0];
+      const noPlace = t('This figure has no such place for a handle.');
+      return (
+        (where === undefined ? null : notAmong(where, known, [...place, 'on'], noPlace)) ??
+        handleProblem(handle, handles.slice(0, i), from !== undefined, place)
+      );
+    })
+  );
+}
+
+function handleProblem(
+  { name, values, start, label }: TryHandle,
+  before: readonly TryHandle[],
+  replays: boolean,
+  path: FieldPath,
+): Problem {
+  const at = (field: string, message: string): Problem => ({ path: [...path, field], message });
+  if (before.some((other) => other.name === name))
+    return at('name', t('Another handle already has the name {name}.', { name }));
+  if (new Set(values).size < values.length) return at('values', t('A value is listed twice.'));
+  if (start === undefined ? replays : !values.includes(start))
+    return at('start', t('Set `start` to the one of `values` that the lesson itself plays.'));
+  if (hasLabelList(label) && label.length !== values.length)
+    return at(
+      'label',
+      t('Write one label for each of the {count} values.', { count: values.length }),
+    );
+  return null;
+}

@@ -1,0 +1,332 @@
+// Checks a scene before it is played: its cluster, its console lines, its expressions, its bound names, and what it
+// highlights.
+
+import { CLIENTS_MAX, withPds } from '../sim/cluster-config.ts';
+import { ruleIdOf } from '../sim/broken-rules.ts';
+import { nodesOfCluster } from '../sim/simulation.ts';
+import { clusterProblem } from '../lab/recording/recording-format.ts';
+import type { SceneQuestion, Scene, SceneStep, StepTry } from './scene-format.ts';
+import { refereeFunctions } from './referee.ts';
+import { ruleLinkProblem } from './rule-link.ts';
+import { namesRead } from './scene-bindings.ts';
+import { refProblem } from './scene-refs.ts';
+import { boundNames, plainText, textSpansOf, textProblem } from './scene-words.ts';
+import { ScriptChecker, nodesJoinedBy } from './script-check.ts';
+import { VERBS } from '../lab/console/all.ts';
+import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
+import { mainText, type LocalizedText } from '../language/authored.ts';
+import { t } from '../language/translate.ts';
+import { resolveView, type Picture } from '../projections/pictures/views/names.ts';
+import { steerLines } from './steer-lines.ts';
+
+type Problem = FieldProblem | null;
+
+/** Stubs of the extra functions that a challenge's conditions may call, so that the conditions can be parsed. */
+const REFEREE = refereeFunctions(
+  () => [],
+  () => null,
+);
+const VERB_WORDS = VERBS.map(({ word }) => word);
+
+const at = (path: FieldPath, message: string | null): Problem =>
+  message === null ? null : { path, message };
+
+/** Returns the scene's first problem, or null if it can be played. */
+export function semanticProblem(scene: Scene): Problem {
+  return (
+    sceneClusterProblem(scene) ??
+    pictureProblem(scene) ??
+    steerProblem(scene) ??
+    setupProblem(scene) ??
+    scriptProblem(scene)
+  );
+}
+
+const ACCOUNTS_SHOWN = 4;
+
+const hasAccounts = (picture: Picture | null = null): boolean =>
+  resolveView(picture).pins === 'given';
+
+function pictureProblem({ picture, script, cluster: { accounts } }: Scene): Problem {
+  const step = script.findIndex((each) => hasAccounts(each.picture));
+  const hasBank = hasAccounts(picture) || step >= 0;
+  if (!hasBank || (accounts.length > 0 && accounts.length <= ACCOUNTS_SHOWN)) return null;
+  return at(
+    hasAccounts(picture) ? ['picture'] : ['script', step, 'picture'],
+    t(
+      'The bank shows 1 to {most} accounts, and this cluster has {count}. Write them in the cluster: accounts: [ann, bob].',
+      { most: ACCOUNTS_SHOWN, count: accounts.length },
+    ),
+  );
+}
+
+const noRule = (name: string): string =>
+  t('There is no rule {name}. Use a number such as M03, or a name such as raft/vote-log.', {
+    name: name.slice(0, 40),
+  });
+
+export function sceneClusterProblem({ cluster }: Pick<Scene, 'cluster'>): Problem {
+  const { stores, clients, config, mutations } = cluster;
+  const wrong = mutations.findIndex((name) => ruleIdOf(name) === null);
+  if (wrong >= 0) return at(['cluster', 'mutations', wrong], noRule(mutations[wrong] ?? ''));
+  return at(['cluster'], clusterProblem({ stores, clients, settings: config }));
+}
+
+function steerProblem(scene: Scene): Problem {
+  const check = new ScriptChecker(nodesIn(scene));
+  for (const [i, steer] of scene.steer.entries()) {
+    for (const line of steerLines(steer)) {
+      const problem = check.line(line);
+      if (problem !== null) return at(['steer', i], problem);
+    }
+  }
+  return null;
+}
+
+const isTry = (line: string): boolean => /^\s*(?:c\d+\s*:\s*)?try\b/i.test(line);
+
+function setupProblem(scene: Scene): Problem {
+  const { setup = [], script, challenge } = scene;
+  // The referee counts the script's lines to find where the attempt begins, so each line must be one command.
+  const hasUnseen =
+    setup.length > 0 || script.some((step) => step.setup?.length || step.do.some(isTry));
+  if (challenge !== null && hasUnseen)
+    return at(
+      ['challenge'],
+      t(
+        'A scene with a challenge can have neither `setup` nor `try` lines. Write their commands under `do`.',
+      ),
+    );
+  const check = new ScriptChecker(nodesIn(scene));
+  return (
+    setup.map((line, i) => at(['setup', i], check.line(line, true, true))).find(Boolean) ?? null
+  );
+}
+
+function scriptProblem(scene: Scene): Problem {
+  if ((scene.script[0]?.ask ?? null) !== null)
+    return at(
+      ['script', 0, 'ask'],
+      t('The first step cannot ask: nothing is on the screen yet. Add a step before it.'),
+    );
+  if (scene.script[0]?.action !== undefined)
+    return at(
+      ['script', 0, 'action'],
+      t(
+        'The first step cannot wait for an action: nothing is on the screen yet. Add a step before it.',
+      ),
+    );
+  const check = new ScriptChecker(nodesIn(scene));
+  return stepsProblem(scene.script, ['script'], check) ?? challengeProblem(scene, check);
+}
+
+function stepsProblem(steps: readonly SceneStep[], path: FieldPath, check: ScriptChecker): Problem {
+  const forks = new Set(steps.map((step) => step.try?.from));
+  const before = new Map<string, ScriptChecker>();
+  for (const [i, step] of steps.entries()) {
+    if (before.has(step.id))
+      return at(
+        [...path, i, 'id'],
+        t('An earlier step already has the id {id}. Give this one another id.', { id: step.id }),
+      );
+    before.set(step.id, forks.has(step.id) ? check.apart() : check);
+    const problem =
+      stepProblem(step, [...path, i], check) ??
+      (step.ask &&
+        ruleLinkProblem(step.ask, [...path, i, 'ask', 'decidedBy'], [...before.keys()])) ??
+      (step.try &&
+        tryProblem(step.try, [...path, i, 'try'], check, before.get(step.try.from ?? '')));
+    if (problem) return problem;
+  }
+  return null;
+}
+
+function stepProblem(step: SceneStep, path: FieldPath, check: ScriptChecker): Problem {
+  const checkEach = (
+    list: readonly string[],
+    field: string,
+    wrong: (text: string) => string | null,
+  ) => {
+    for (const [i, text] of list.entries()) {
+      const message = wrong(text);
+      if (message !== null) return at([...path, field, i], message);
+    }
+    return null;
+  };
+  const before =
+    (step.ask === null ? null : askProblem(step.ask, [...path, 'ask'], check)) ??
+    actionProblem(step, [...path, 'action'], check) ??
+    checkEach(step.setup ?? [], 'setup', (line) => check.line(line, true, true)) ??
+    checkEach(step.do, 'do', (line) => check.line(line, false, true)) ??
+    (step.until === null ? null : at([...path, 'until'], check.until(step.until)));
+  if (before !== null) return before;
+  for (const [name, expression] of Object.entries(step.bind)) {
+    // The bindings are already sorted by their dependencies, so a name that is still unbound indicates a cycle.
+    const unbound = namesRead(expression, step.bind).find((other) => !check.has(other));
+    const message =
+      unbound === undefined ? check.expression(expression) : cycleWords(name, unbound);
+    if (message !== null) return at([...path, 'bind', name], message);
+    check.bind(name);
+  }
+  return (
+    checkEach(step.expect, 'expect', (text) => check.expression(text)) ??
+    checkEach(
+      step.highlight,
+      'highlight',
+      (ref) => check.text(ref) ?? refProblem(ref, check.nodes),
+    ) ??
+    at([...path, 'title'], check.text(step.title ?? '')) ??
+    at([...path, 'say'], check.text(step.say) ?? chipProblem(step.say, check)) ??
+    (step.ask === null ? null : at([...path, 'ask', 'answer'], check.expression(step.ask.answer)))
+  );
+}
+
+function actionProblem(
+  { action, do: lines }: SceneStep,
+  path: FieldPath,
+  check: ScriptChecker,
+): Problem {
+  if (action === undefined) return null;
+  if (lines.length === 0)
+    return at(path, t('This action does nothing. Add `do` to its step, such as `do: kill s1`.'));
+  const checkText = (text: LocalizedText): string | null => {
+    const name = boundNames(mainText(text)).find((each) => !check.has(each));
+    return name === undefined
+      ? check.text(text)
+      : t(
+          '{name} has no value yet, because an action is shown before its step plays. Bind it in an earlier step.',
+          { name },
+        );
+  };
+  const { label, on } = action;
+  return (
+    at([...path, 'label'], checkText(label)) ??
+    (on === undefined ? null : at([...path, 'on'], checkText(on) ?? refProblem(on, check.nodes)))
+  );
+}
+
+const chipProblem = (text: LocalizedText, check: ScriptChecker): string | null =>
+  textSpansOf(mainText(text))
+    .map(({ ref }) => ref && refProblem(ref, check.nodes))
+    .find(Boolean) ?? null;
+
+/**
+ * Validates a step's interactive exercise (`try`). Its texts may use any variable that is bound by the end of the step.
+ * If the exercise rewinds to a step (`from`), its console lines may use only its own variables and those bound before
+ * that step, which `atFork` holds.
+ */
+function tryProblem(
+  tried: StepTry,
+  path: FieldPath,
+  check: ScriptChecker,
+  atFork = check,
+): Problem {
+  const words = check.apart();
+  const lines = atFork.apart();
+  for (const { name } of tried.handles) for (const each of [words, lines]) each.bind(name);
+  for (const [name, expression] of Object.entries(tried.bind ?? {})) {
+    const message = lines.expression(expression);
+    if (message !== null) return at([...path, 'bind', name], message);
+    lines.bind(name);
+  }
+  const firsts = Object.fromEntries(
+    tried.handles.map(({ name, values }) => [name, values[0] ?? '']),
+  );
+  const linesProblem = (list: readonly string[], place: FieldPath): Problem => {
+    for (const [i, line] of list.entries()) {
+      // Parse the line only if all of its variables belong to handles, whose possible values are listed in the scene.
+      // The values of other variables are unknown until the scene is played.
+      const isKnown = boundNames(line).every((name) => Object.hasOwn(firsts, name));
+      const message =
+        lines.text(line) ?? (isKnown ? lines.line(plainText(line, firsts), true) : null);
+      if (message !== null) return at([...place, 'do', i], message);
+    }
+    return null;
+  };
+  for (const [i, handle] of tried.handles.entries()) {
+    const place = [...path, 'handles', i];
+    const problem =
+      at([...place, 'label'], words.text([handle.label].flat().map(mainText).join(' '))) ??
+      linesProblem(handle.do, place);
+    if (problem !== null) return problem;
+  }
+  const { goal } = tried;
+  return (
+    at([...path, 'say'], check.text(tried.say)) ??
+    linesProblem(tried.do, path) ??
+    (goal && at([...path, 'goal', 'when'], lines.expression(goal.when))) ??
+    at([...path, 'goal', 'say'], words.text(goal?.say ?? ''))
+  );
+}
+
+const cycleWords = (name: string, other: string): string =>
+  name === other
+    ? t('{name} depends on itself. Bind {name} in an earlier step first.', { name })
+    : t('{name} and {other} depend on each other. Bind {other} in an earlier step first.', {
+        name,
+        other,
+      });
+
+/**
+ * Validates a question. It is shown before its step is played, so it may use only variables that earlier steps have
+ * bound. Variables bound in an option's alternative script (`world`) are local to that script.
+ */
+function askProblem(ask: SceneQuestion, path: FieldPath, check: ScriptChecker): Problem {
+  const wrong = at([...path, 'question'], check.text(ask.question));
+  if (wrong !== null) return wrong;
+  const ids = ask.options.map(({ id }) => id);
+  for (const [i, { id, text, note, why, world }] of ask.options.entries()) {
+    const place = [...path, 'options', i];
+    if (ids.indexOf(id) < i)
+      return at([...place, 'id'], t('Another option already has the id {id}.', { id }));
+    const texts = Object.entries({ text, note, why, name: world?.name });
+    for (const [field, words] of texts) {
+      // `why` is shown after the step, so it may use names that are not bound yet.
+      const problem =
+        field === 'why' ? textProblem(mainText(words ?? '')) : check.text(words ?? '');
+      if (problem !== null) return at([...place, field], problem);
+    }
+    const inside = stepsProblem(world?.script ?? [], [...place, 'world', 'script'], check.apart());
+    if (inside !== null) return inside;
+  }
+  return null;
+}
+
+function challengeProblem({ challenge }: Scene, check: ScriptChecker): Problem {
+  if (challenge === null) return null;
+  const path = ['challenge'];
+  const condition = ({ when }: { readonly when?: string | undefined }) =>
+    when === undefined ? null : check.expression(when, REFEREE);
+  const { goals, never, because, allow, rules, solution, wrong } = challenge;
+  for (const [field, list] of Object.entries({ goals, never, because }))
+    for (const [i, goal] of list.entries()) {
+      const message = condition(goal);
+      if (message !== null) return at([...path, field, i, 'when'], message);
+    }
+  const moment = condition({ when: challenge.moment?.before });
+  if (moment !== null) return at([...path, 'moment', 'before'], moment);
+  const verb = allow.findIndex((word) => !VERB_WORDS.includes(word));
+  if (verb >= 0)
+    return at(
+      [...path, 'allow', verb],
+      t('There is no command {verb}.', { verb: allow[verb]?.slice(0, 40) ?? '' }),
+    );
+  const rule = rules.findIndex((each) => ruleIdOf(each.rule) === null);
+  if (rule >= 0) return at([...path, 'rules', rule, 'rule'], noRule(rules[rule]?.rule ?? ''));
+  for (const [field, attempts] of Object.entries({ solution, wrong }))
+    for (const [i, lines] of attempts.entries()) {
+      for (const [j, line] of lines.entries()) {
+        const message = check.line(line, true);
+        if (message !== null) return at([...path, field, i, j], message);
+      }
+    }
+  return null;
+}
+
+function nodesIn({ cluster, setup = [], script }: Scene): string[] {
+  const lines = [...setup, ...script.flatMap((step) => [...(step.setup ?? []), ...step.do])];
+  // A `try` line starts the clients that it needs.
+  const clients = lines.some(isTry) ? CLIENTS_MAX : cluster.clients;
+  const settings = withPds(cluster.config, cluster.pds);
+  return [...nodesOfCluster({ ...cluster, clients, settings }), ...lines.flatMap(nodesJoinedBy)];
+}

@@ -1,0 +1,86 @@
+// Computes the faults that are still active after a list of commands. They are reapplied when a cluster continues from
+// its disks, so that dropping its history does not also restart dead stores and repair links.
+
+import type { NodeId } from '../tikv/ids.ts';
+import { issueCommand } from './carry-out-command.ts';
+import type { Command } from './command.ts';
+import { memoryHosts } from './memory-hosts.ts';
+import type { NetworkLink } from './network.ts';
+import { bootNode } from './node-lifecycle.ts';
+import type { Recording } from './recording.ts';
+import { Simulation, type WorldNode } from './simulation.ts';
+import { geographyAfter } from './cluster-after.ts';
+import { handlerOf } from './commands/all.ts';
+
+/**
+ * Returns commands that give a healthy cluster the recording's active faults. The recording's commands run on an empty
+ * cluster in which no time passes, so this is fast however long the history is.
+ */
+export async function activeFaultCommands({
+  seed,
+  cluster,
+  commands,
+}: Pick<Recording, 'seed' | 'cluster' | 'commands'>): Promise<Command[]> {
+  const start = { seed, cluster: { ...cluster, begins: 0 }, hosts: memoryHosts() };
+  const sim = new Simulation<Command>(start);
+  const healthy = new Simulation<Command>(start);
+  for (const node of sim.nodes.values()) await bootNode(sim, node, sim.nextWorldRecord());
+  for (const { command } of commands) {
+    sim.network.geography = geographyAfter(sim.network.geography, command);
+    if (!handlerOf(command).lasts) continue;
+    await issueCommand(sim, command.type === 'crash' ? { ...command, kept: null } : command);
+    sim.journal.take();
+  }
+  // Distance is not a fault: the next cluster has it in its configuration.
+  healthy.network.geography = sim.network.geography;
+  const nodes = [...sim.nodes.values()];
+  const pairs = nodes.flatMap(({ id: from }) => nodes.map(({ id: to }) => ({ from, to })));
+  const rules = new Set([...healthy.broken, ...sim.broken]);
+  return [
+    ...[...rules]
+      .filter((rule) => sim.broken.includes(rule) !== healthy.broken.includes(rule))
+      .map((rule): Command => ({ type: 'mutate', rule, on: sim.broken.includes(rule) })),
+    ...Object.entries(sim.written).map(([rule, text]): Command => ({
+      type: 'write-rule',
+      rule,
+      text,
+    })),
+    ...pairs.flatMap((ends) =>
+      linkFaults(
+        ends,
+        sim.network.link(ends.from, ends.to),
+        healthy.network.link(ends.from, ends.to),
+      ),
+    ),
+    ...nodes.flatMap(nodeFaults),
+  ];
+}
+
+const qualityOf = (link: NetworkLink) => {
+  const { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion } = link;
+  return { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion };
+};
+
+function linkFaults(
+  ends: { from: NodeId; to: NodeId },
+  link: NetworkLink,
+  healthy: NetworkLink,
+): Command[] {
+  const faults: Command[] = [];
+  if (JSON.stringify(qualityOf(link)) !== JSON.stringify(qualityOf(healthy)))
+    faults.push({ type: 'link', ...ends, ...qualityOf(link) });
+  if (link.cut) faults.push({ type: 'cut', ...ends });
+  return faults;
+}
+
+function nodeFaults({ id: node, status, diskFault: fault, clock }: WorldNode): Command[] {
+  // A destroyed node has no disk or clock that could be faulty.
+  if (status === 'destroyed') return [];
+  const faults: Command[] = [];
+  // No time has passed, so the clock's base is its offset.
+  const { base: offset, ppm } = clock;
+  if (fault.type !== 'none') faults.push({ type: 'disk', node, fault });
+  if (offset !== 0 || ppm !== 0) faults.push({ type: 'skew', node, offset, ppm });
+  if (status === 'down') faults.push({ type: 'kill', node });
+  return faults;
+}

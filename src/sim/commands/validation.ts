@@ -1,0 +1,48 @@
+// Defines the state that command validation may read, and the checks that several commands share.
+
+import { parseNodeId, type NodeId, type NodeKind } from '../../tikv/ids.ts';
+import type { Settings } from '../../tikv/config.ts';
+import type { HoldFilter } from '../network.ts';
+import type { RecordId } from '../record-id.ts';
+import type { CommandRefusal, NodeTask } from './refusal.ts';
+import type { Geography } from '../geography.ts';
+
+export type SimNodeStatus = 'up' | 'paused' | 'down' | 'destroyed';
+
+/** The status of each node in the cluster. */
+export type NodeStatuses = ReadonlyMap<NodeId, SimNodeStatus>;
+
+export interface ValidationContext {
+  readonly statuses: NodeStatuses;
+  /** The only PD member or the PD group's leader, or null if the group has no leader. */
+  readonly pdLeader: NodeId | null;
+  /** Looks up a message in flight, or returns null. `raft` distinguishes Raft messages from calls. */
+  message(id: RecordId): { readonly raft: boolean; readonly held: boolean } | null;
+  readonly anyHeld: boolean;
+  /** The filters for messages that are held as soon as they are sent. */
+  readonly holds: readonly HoldFilter[];
+  readonly geography: Geography;
+  /** The current settings, including changes made by commands. */
+  readonly settings: Settings;
+  readonly broken: readonly string[];
+  readonly written: Readonly<Record<string, string>>;
+  readonly edition: number;
+}
+
+/** Returns null if the node is up and is the right kind for the task. */
+export function actorProblem(
+  node: NodeId,
+  { statuses }: ValidationContext,
+  needs: NodeKind,
+  task: NodeTask,
+): CommandRefusal | null {
+  if (parseNodeId(node)?.kind !== needs) return { kind: 'wrong-node-kind', node, needs, task };
+  const status = statuses.get(node) ?? 'destroyed';
+  return status === 'up' ? null : { kind: `node-${status}`, node, task };
+}
+
+/** Returns null if PD has a running leader. */
+export function pdProblem(world: ValidationContext, task: NodeTask): CommandRefusal | null {
+  if (world.pdLeader === null) return { kind: 'no-pd-leader', task };
+  return actorProblem(world.pdLeader, world, 'pd', task);
+}

@@ -1,0 +1,121 @@
+// Operations on single messages: drop, duplicate, delay, deliver now, hold and release.
+// (determinism.md#minimum-latency, #duplicates)
+
+import type { Micros, NodeId } from '../tikv/ids.ts';
+import { lose } from './record-step.ts';
+import { isHeldBy, sameHold, type InFlightMessage, type HoldFilter } from './network.ts';
+import { sameId, type RecordId } from './record-id.ts';
+import type { Simulation } from './simulation.ts';
+
+/** The message in flight, held or not. Undefined if it has arrived, was lost or never existed. */
+export function findMessage(sim: Simulation, sent: RecordId): InFlightMessage | undefined {
+  return (
+    sim.network.inFlight().find((flight) => !flight.word && sameId(flight.sent, sent)) ??
+    sim.network.held.find((held) => sameId(held.flight.sent, sent))?.flight
+  );
+}
+
+/** Removes every copy of the message from the network. */
+function takeMessage(sim: Simulation, sent: RecordId): InFlightMessage[] {
+  const held = sim.network.held.filter((each) => sameId(each.flight.sent, sent));
+  sim.network.held = sim.network.held.filter((each) => !held.includes(each));
+  const flying = sim.network.take((flight) => !flight.word && sameId(flight.sent, sent));
+  return [...held.map((each) => each.flight), ...flying];
+}
+
+/** Takes everything off one direction of a link, held or not. */
+export function takeFromLink(sim: Simulation, from: NodeId, to: NodeId): InFlightMessage[] {
+  const on = (flight: InFlightMessage): boolean =>
+    !flight.word && flight.from === from && flight.to === to;
+  const held = sim.network.held.filter((each) => on(each.flight));
+  sim.network.held = sim.network.held.filter((each) => !held.includes(each));
+  return [...sim.network.take(on), ...held.map((each) => each.flight)];
+}
+
+export function dropMessage(sim: Simulation, sent: RecordId): void {
+  for (const flight of takeMessage(sim, sent)) {
+    lose(sim, flight, { at: sim.now, reason: 'dropped' });
+  }
+}
+
+/** Adds a second copy that arrives one link latency after the first. */
+export function duplicateMessage(sim: Simulation, sent: RecordId, cause: RecordId): void {
+  const flight = findMessage(sim, sent);
+  if (flight === undefined) return;
+  const after = sim.network.link(flight.from, flight.to).latency;
+  const arrivesAt = Math.max(flight.key[0], sim.now) + after;
+  sim.network.arriveAt(flight, arrivesAt);
+  sim.emit({ type: 'network/duplicated', sent, to: flight.to, arrivesAt }, cause);
+}
+
+export function delayMessage(
+  sim: Simulation,
+  sent: RecordId,
+  delay: { by: Micros; cause: RecordId },
+): void {
+  for (const flight of takeMessage(sim, sent)) {
+    const at = Math.max(flight.key[0], sim.now) + delay.by;
+    reschedule(sim, flight, { at, cause: delay.cause });
+  }
+}
+
+/** Makes the message the very next input. */
+export function deliverNow(sim: Simulation, sent: RecordId, cause: RecordId): void {
+  for (const flight of takeMessage(sim, sent)) {
+    sim.network.arriveNext({ ...flight, reason: null }, sim.now, sim.lastKey);
+    const { to } = flight;
+    const type = 'network/rescheduled';
+    sim.emit({ type, sent, to, arrivesAt: sim.now, lostAt: null }, cause);
+  }
+}
+
+/** Puts the message back in flight, to arrive or be lost at `to.at`. */
+function reschedule(
+  sim: Simulation,
+  flight: InFlightMessage,
+  to: { at: Micros; cause: RecordId },
+): void {
+  sim.network.arriveAt(flight, to.at);
+  const { sent } = flight;
+  const [arrivesAt, lostAt] = flight.reason === null ? [to.at, null] : [null, to.at];
+  const type = 'network/rescheduled';
+  sim.emit({ type, sent, to: flight.to, arrivesAt, lostAt }, to.cause);
+}
+
+/** Holds the message where it is. */
+export function holdMessage(sim: Simulation, sent: RecordId, cause: RecordId): void {
+  for (const flight of takeMessage(sim, sent)) hold(sim, flight, cause);
+}
+
+function hold(sim: Simulation, flight: InFlightMessage, cause: RecordId): void {
+  sim.network.held.push({ flight, left: Math.max(1, flight.key[0] - sim.now) });
+  sim.emit({ type: 'network/held', sent: flight.sent, to: flight.to }, cause);
+}
+
+/** Holds matching messages, both those in flight and those sent later. */
+export function holdKind(sim: Simulation, rule: HoldFilter, cause: RecordId): void {
+  sim.network.holds.push(rule);
+  const matches = (flight: InFlightMessage): boolean =>
+    !flight.word && flight.reason === null && isHeldBy(rule, flight);
+  for (const flight of sim.network.take(matches)) hold(sim, flight, cause);
+}
+
+/** Removes one hold filter and releases its messages, except those that another filter also holds. */
+export function releaseKind(sim: Simulation, rule: HoldFilter, cause: RecordId): void {
+  const { network } = sim;
+  network.holds = network.holds.filter((each) => !sameHold(each, rule));
+  const freed = network.held.filter(
+    ({ flight }) =>
+      isHeldBy(rule, flight) && !network.holds.some((other) => isHeldBy(other, flight)),
+  );
+  network.held = network.held.filter((each) => !freed.includes(each));
+  for (const { flight, left } of freed) reschedule(sim, flight, { at: sim.now + left, cause });
+}
+
+/** Releases one message or, if `sent` is null, releases all of them and removes all hold filters. */
+export function releaseMessages(sim: Simulation, sent: RecordId | null, cause: RecordId): void {
+  const freed = sim.network.held.filter((each) => sent === null || sameId(each.flight.sent, sent));
+  sim.network.held = sim.network.held.filter((each) => !freed.includes(each));
+  if (sent === null) sim.network.holds = [];
+  for (const { flight, left } of freed) reschedule(sim, flight, { at: sim.now + left, cause });
+}

@@ -1,0 +1,33 @@
+// Defines the total order of simulation inputs: (at, kind, node, n). It never depends on the order in which threads
+// respond. (determinism.md#total-order)
+
+import { nodeRank, type Micros, type NodeId } from '../tikv/ids.ts';
+
+/** At the same instant, commands come first, then disk completions, timers and messages. */
+export const KIND = { command: 0, disk: 1, timer: 2, message: 3 } as const;
+export type KindRank = (typeof KIND)[keyof typeof KIND];
+
+/** The sort key of an input, compared element by element. `node` is the node's rank. */
+export type InputKey = readonly [at: Micros, kind: number, node: number, n: number];
+
+/** Negative if `a` comes before `b`, zero if they are equal, and positive otherwise. */
+export function compareKeys(a: InputKey, b: InputKey): number {
+  return a[0] - b[0] || a[1] - b[1] || a[2] - b[2] || a[3] - b[3];
+}
+
+/** Compares the times first, because they almost always differ. */
+export const isBefore = (a: InputKey, b: InputKey): boolean =>
+  a[0] === b[0] ? compareKeys(a, b) < 0 : a[0] < b[0];
+
+export const inputKeyOf = (at: Micros, kind: KindRank, node: NodeId, n: number): InputKey => [
+  at,
+  kind,
+  nodeRank(node),
+  n,
+];
+
+/** A key that comes before every input of this instant. */
+export const startOf = (at: Micros): InputKey => [at, -1, 0, 0];
+
+/** The key directly after `key`; no other fits between them. */
+export const justAfter = (key: InputKey): InputKey => [key[0], key[1], key[2], key[3] + 1];

@@ -1,0 +1,257 @@
+// Checks invariants R11 and durable-ack: a node must persist data before it acknowledges it to others.
+
+import { phrase, type Phrase } from '../../base/phrase.ts';
+import { NONE, pushed } from '../../base/lists.ts';
+import { isReplication } from '../../tikv/raft/message.ts';
+import { isRawWrite, type KvResponse, type RaftMessage } from '../../tikv/raftstore/message.ts';
+import type { RegionId } from '../../tikv/ids.ts';
+import type { RecordId } from '../record-id.ts';
+import { notOnDisks, notOnSurvivors } from './commits.ts';
+import { announcedTerm, announcedVote, type RaftPast, type RegionPast } from './raft-past.ts';
+import { nodeLabel, judgeOf, type Finding, type Judge } from './judge.ts';
+import { sameEntry, type PeerPast } from './peer-past.ts';
+import type { RecordOf } from './record-of.ts';
+import { peerLabel } from './peer-name.ts';
+
+/** Everything that a message claims must survive a power loss at the moment it is sent. */
+export const persistBeforeReply = (): Judge =>
+  judgeOf({
+    id: 'inv:R11',
+    name: 'persist-before-reply',
+    reads: ['network/sent', 'raftstore/peer-started'],
+    find({ event, id }, past) {
+      if (event.type === 'raftstore/peer-started') return lost(event, id, past);
+      if (event.message.type !== 'raft') return null;
+      const region = past.region(event.message.regionId);
+      const peer = region?.peerOn(id.node);
+      // A peer created by a message stores nothing until it gets a snapshot.
+      if (region === undefined || peer?.initialized !== true) return null;
+      const { msgType, term } = event.message.message;
+      const found =
+        isReplication(msgType) && term === peer.kept.term
+          ? null
+          : unpersistedHardState(region, peer, event.message);
+      return (
+        found ??
+        (msgType === 'MsgAppendResponse' ? unpersistedEntry(region, peer, event.message) : null)
+      );
+    },
+  });
+
+/** Finds a term or vote that the message claims but the disk does not have. */
+function unpersistedHardState(
+  past: RegionPast,
+  { node, region, kept }: PeerPast,
+  envelope: RaftMessage,
+): Finding | null {
+  const { message } = envelope;
+  const term = announcedTerm(envelope);
+  const vote = announcedVote(message);
+  const facts = { node, region, message: message.msgType, onDisk: kept.term };
+  if (term !== null && term > kept.term)
+    return {
+      says: phrase('{store} sent {msgType} in term {term}, but its disk has term {keptTerm}.', {
+        store: nodeLabel(node),
+        msgType: message.msgType,
+        term,
+        keptTerm: kept.term,
+      }),
+      facts: { ...facts, term },
+      witnesses: [],
+    };
+  if (vote === null || message.term !== kept.term || vote === kept.vote) return null;
+
+  return {
+    says:
+      kept.vote === 0
+        ? phrase(
+            '{store} announced its vote for {vote} in term {term}, but its disk has no vote.',
+            { store: nodeLabel(node), vote: peerLabel(past, vote), term: message.term },
+          )
+        : phrase(
+            '{store} announced its vote for {vote} in term {term}, but its disk has a vote for {keptVote}.',
+            {
+              store: nodeLabel(node),
+              vote: peerLabel(past, vote),
+              term: message.term,
+              keptVote: peerLabel(past, kept.vote),
+            },
+          ),
+    facts: { ...facts, term: message.term, vote, voteOnDisk: kept.vote },
+    witnesses: [],
+  };
+}
+
+/** Finds an acknowledgment of an entry that the disk lacks, or has in another version. */
+function unpersistedEntry(
+  region: RegionPast,
+  peer: PeerPast,
+  envelope: RaftMessage,
+): Finding | null {
+  const { message } = envelope;
+  const { index, term, reject, to } = message;
+  if (reject === true || index <= peer.disk.base) return null;
+  const held = peer.disk.at(index);
+  const facts = { node: peer.node, region: region.id, index, term, onDisk: peer.disk.last };
+  if (held === undefined)
+    return {
+      says: phrase('{store} acknowledged entry {index}, but its disk ends at entry {last}.', {
+        store: nodeLabel(peer.node),
+        index,
+        last: peer.disk.last,
+      }),
+      facts,
+      witnesses: [peer.log.at(index)?.by],
+    };
+  // Only the leader of that term knows which entry is meant.
+  const leader = region.byId.get(to);
+  if (leader?.role !== 'Leader' || leader.term !== term) return null;
+  const meant = leader.log.at(index);
+  if (meant === undefined || sameEntry(held, meant)) return null;
+  return {
+    says: phrase(
+      '{store} acknowledged entry {index} of term {term}, but its disk has one of term {heldTerm}.',
+      { store: nodeLabel(peer.node), index, term: meant.term, heldTerm: held.term },
+    ),
+    facts: { ...facts, entryTerm: meant.term, entryTermOnDisk: held.term },
+    witnesses: [held.by, meant.by],
+  };
+}
+
+/** Finds a committed entry that has disappeared from the disk, which voids the peer's acknowledgment. */
+function lost(
+  { region: announced, firstIndex, log, peer: id }: RecordOf<'raftstore/peer-started'>['event'],
+  { node }: RecordId,
+  past: RaftPast,
+): Finding | null {
+  const region = past.region(announced.id);
+  const peer = region?.peerOn(node);
+  if (region === undefined || peer?.id !== id) return null;
+  const index = Math.min(peer.disk.last, region.committed.last);
+  const known = region.committed.at(index);
+  const had = peer.disk.at(index);
+  if (known === undefined || had === undefined || !sameEntry(had, known.entry)) return null;
+  const found = log[index - firstIndex];
+  if (index < firstIndex || (found !== undefined && sameEntry(found, had))) return null;
+  return {
+    says: phrase('{store} lost entry {index} in the restart. It was on disk and committed.', {
+      store: nodeLabel(node),
+      index,
+    }),
+    facts: { node, region: region.id, index, term: had.term, found: found?.term ?? null },
+    witnesses: [had.by, known.by],
+  };
+}
+
+interface Proposal {
+  readonly client: string;
+  readonly region: RegionId;
+  readonly index: number;
+  readonly term: number;
+  readonly by: RecordId;
+}
+
+/** The maximum number of unanswered proposals to track. The oldest is evicted first. */
+const PENDING_MAX = 10_000;
+
+/** An acknowledged write must survive any failure of a minority of stores. */
+export function durableAck(): Judge {
+  /** Keyed by call number, which several clients may share. */
+  const pending = new Map<number, readonly Proposal[]>();
+  return judgeOf({
+    id: 'inv:durable-ack',
+    name: 'durable-ack',
+    reads: ['raftstore/proposed', 'network/sent'],
+    skipsReplication: true,
+    memory: { owed: pending },
+    find({ event, id }, past) {
+      if (event.type === 'raftstore/proposed') {
+        const { region, index, term, client, request } = event;
+        pending.set(
+          request,
+          pushed(pending.get(request) ?? NONE, { client, region, index, term, by: id }),
+        );
+        if (pending.size > PENDING_MAX) pending.delete(pending.keys().next().value as number);
+        return null;
+      }
+      const { message, to } = event;
+      if (message.type !== 'kv-response' && message.type !== 'txn-response') return null;
+      const all = pending.get(message.id) ?? NONE;
+      const proposal = all.findLast(({ client, by }) => client === to && by.node === id.node);
+      if (all.length > 1)
+        pending.set(
+          message.id,
+          all.filter((other) => other !== proposal),
+        );
+      else if (proposal !== undefined) pending.delete(message.id);
+      if (!message.result.ok) return null;
+      if (proposal !== undefined) return ackedEarly(proposal, { node: id.node, client: to }, past);
+      // Transactions may find that there is nothing to write.
+      if (message.type === 'txn-response' || !saysWritten(message)) return null;
+      return {
+        says: phrase('{store} told {receiver} that its write is done, but never proposed it.', {
+          store: nodeLabel(id.node),
+          receiver: nodeLabel(to),
+        }),
+        facts: { node: id.node, client: to, call: message.id },
+        witnesses: [],
+      };
+    },
+  });
+}
+
+function saysWritten({ result }: KvResponse): boolean {
+  if (!result.ok) return false;
+  const { response } = result;
+  if (response.type === 'raw-cas') return response.succeeded;
+  return isRawWrite(response);
+}
+
+function ackedEarly(
+  { region: id, index, term, by }: Proposal,
+  { node, client }: { node: string; client: string },
+  past: RaftPast,
+): Finding | null {
+  const region = past.region(id);
+  const peer = region?.peerOn(node);
+  if (region === undefined || peer === undefined || index <= region.committed.base) return null;
+  const facts = { node, client, region: id, index, term };
+  const committed = region.committed.at(index);
+  if (committed?.entry.term !== term)
+    return {
+      says: phrase(
+        '{store} told {client} that its write is done, but entry {index} of term {term} is not committed.',
+        { store: nodeLabel(node), client: nodeLabel(client), index, term },
+      ),
+      facts,
+      witnesses: [by, committed?.by],
+    };
+  const short = (committed.term === region.forcedTerm ? notOnSurvivors : notOnDisks)(
+    region,
+    committed.conf,
+    committed.entry,
+  );
+  if (short === null) return null;
+  const shortfall = onlySomeHaveEntry(index, short.holders.length, short.voters.length);
+  return {
+    says: phrase('{store} told {client} that its write is done. {shortfall}', {
+      store: nodeLabel(node),
+      client: nodeLabel(client),
+      shortfall,
+    }),
+    facts: { ...facts, ...short },
+    witnesses: [by, committed.by],
+  };
+}
+
+function onlySomeHaveEntry(index: number, holders: number, voters: number): Phrase {
+  if (holders === 0)
+    return phrase('None of {voters} voters has its entry {index} on disk.', { voters, index });
+  return holders === 1
+    ? phrase('Only 1 of {voters} voters has its entry {index} on disk.', { voters, index })
+    : phrase('Only {holders} of {voters} voters have its entry {index} on disk.', {
+        holders,
+        voters,
+        index,
+      });
+}

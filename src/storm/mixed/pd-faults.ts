@@ -1,0 +1,93 @@
+// The faults that a mixed storm (a randomized fault test) injects into a PD with several members.
+
+import { between, chance, newRng, pick } from '../../base/rng.ts';
+import { isPdGroup, pdMembers, pdNode } from '../../projections/topics/cluster/pd-group.ts';
+import { storesOf } from '../../projections/topics/cluster/selectors.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { Rng } from '../../base/rng.ts';
+import { PPM_MAX } from '../../sim/clock.ts';
+import type { Command } from '../../sim/command.ts';
+import { PD_NODE, type Micros, type NodeId } from '../../tikv/ids.ts';
+
+interface PdFaultContext {
+  readonly world: World;
+  readonly rng: Rng;
+}
+
+type Fault = readonly [begin: readonly Command[], end?: readonly Command[]];
+
+/** Picks a PD member, usually the leader. With a single PD it draws no random number, so those storms are unchanged. */
+export function somePd({ world, rng }: PdFaultContext): NodeId {
+  if (!isPdGroup(world)) return PD_NODE;
+  return chance(rng, 700_000) ? pdNode(world) : pick(rng, pdMembers(world));
+}
+
+/** A slow disk prolongs the period in which the successor leads but has no timestamp bound yet. */
+export function handOver({ world, rng }: PdFaultContext): Fault {
+  const others = pdMembers(world).filter((each) => each !== pdNode(world));
+  const node = pick(rng, others);
+  const member = chance(rng, 200_000) ? null : node;
+  const ask: Command = { type: 'pd', request: { type: 'transfer-pd-leader', member } };
+  if (chance(rng, 600_000)) return [[ask]];
+  const fault = { type: 'slow', by: between(rng, 1, 6) * 50_000 } as const;
+  return [[{ type: 'disk', node, fault }, ask], [{ type: 'disk', node, fault: { type: 'none' } }]];
+}
+
+/** Cuts one member off from the others. Stores and clients may still reach it, which is when two leaders would do harm. */
+export function splitPd(context: PdFaultContext): Fault {
+  const { world, rng } = context;
+  const member = somePd(context);
+  const others = pdMembers(world).filter((each) => each !== member);
+  const lost = chance(rng, 300_000) ? [...others, ...storesOf(world)] : others;
+  const inward = lost.map((from) => ({ from, to: member }));
+  const outward = lost.map((to) => ({ from: member, to }));
+  const links = pick(rng, [inward, outward, [...inward, ...outward], [...inward, ...outward]]);
+  const all = (type: 'cut' | 'mend') => links.map((link) => ({ type, ...link }));
+  return [all('cut'), all('mend')];
+}
+
+export function stopPdLeader({ world, rng }: PdFaultContext): Fault {
+  const node = pdNode(world);
+  return chance(rng, 400_000)
+    ? [[{ type: 'kill', node }]]
+    : [[{ type: 'pause', node }], [{ type: 'resume', node }]];
+}
+
+/** Sets a random clock offset, and up to the fastest or slowest drift that the lease allows for. */
+export function skewPd({ world, rng }: PdFaultContext): Fault {
+  const node = pick(rng, pdMembers(world));
+  const offset = between(rng, -5, 5) * 1_000_000;
+  return [[{ type: 'skew', node, offset, ppm: pick(rng, [-PPM_MAX, 0, PPM_MAX]) }]];
+}
+
+/**
+ * Cuts PD's leader off until another member has taken over. It then rejoins with stale knowledge, and at about that
+ * moment the new leader is cut off in turn.
+ */
+export class PdRejoinDriver {
+  readonly #rng: Rng;
+  #away: NodeId | null = null;
+  #nextAt: Micros = 0;
+
+  constructor(seed: number) {
+    this.#rng = newRng(seed, 'comebacks');
+  }
+
+  /** Returns the commands to issue now. */
+  due(now: Micros, world: World): readonly Command[] {
+    const leader = pdNode(world);
+    const away = this.#away;
+    if (leader === away) this.#nextAt = now + between(this.#rng, 100_000, 800_000);
+    if (now < this.#nextAt) return [];
+    this.#away = away === null ? leader : null;
+    this.#nextAt = now + between(this.#rng, 0, 400_000);
+    const member = away ?? leader;
+    const type = away === null ? 'cut' : 'mend';
+    return pdMembers(world)
+      .filter((other) => other !== member)
+      .flatMap((other) => [
+        { type, from: member, to: other },
+        { type, from: other, to: member },
+      ]);
+  }
+}

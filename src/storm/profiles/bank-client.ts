@@ -1,0 +1,196 @@
+// One client's workload in a bank storm (a randomized transaction test). It moves money with every kind of transaction,
+// sums the accounts now and in the past, occasionally collects garbage, and sometimes idles with a transaction open.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
+
+import { below, between, chance, pick, type Rng } from '../../base/rng.ts';
+import type { ClientOutcome, ClientRequest, ReadPath, TxnMode } from '../../tikv/client/request.ts';
+import type { StormViolation } from '../run/storm-run.ts';
+
+/** The initial balance of every account. */
+export const OPENING_BALANCE = 100;
+
+/** A key that is not an account. */
+const NOTE = 'note';
+
+export const BEGIN: ClientRequest = { type: 'begin', name: null };
+export const COMMIT: ClientRequest = { type: 'commit', name: null };
+export const ROLLBACK: ClientRequest = { type: 'rollback', name: null };
+export const SCAN = { type: 'txn-scan', from: '', to: '', limit: 100 } as const;
+
+/** Each payment picks one of these modes at random. The last is the one that TiDB uses. */
+const MODES: readonly TxnMode[] = [
+  {},
+  { asyncCommit: true },
+  { onePc: true },
+  { pessimistic: true },
+  { pessimistic: true, asyncCommit: true },
+  { pessimistic: true, asyncCommit: true, onePc: true },
+];
+
+/** The workload's percentages: the shares of actions other than payments, and of special kinds of payment. */
+export interface BankClientOptions {
+  readonly collects: number;
+  readonly adds: number;
+  /** The share of actions that sum the accounts at an earlier timestamp. */
+  readonly looksBack: number;
+  /** The share of transactions during which the client idles. */
+  readonly thinks: number;
+  /** The share of payments that go to the last account, which makes it a conflict hot spot. */
+  readonly shops: number;
+  /** The transaction modes for payments. Defaults to all of `MODES`. */
+  readonly modes?: readonly TxnMode[];
+  /** If set, half of the reads go to a replica on one of the first `replicas` stores. */
+  readonly replicas?: number;
+  /** A pessimistic payment also writes `NOTE`, which it does not lock. */
+  readonly notes?: boolean;
+  /** Payments commit step by step, and half of the sums and of the pessimistic payments run at read committed. */
+  readonly byHand?: boolean;
+}
+
+export interface BankContext {
+  readonly habits: BankClientOptions;
+  readonly accounts: readonly string[];
+  readonly rng: Rng;
+  /** A timestamp at which the bank was open. */
+  readonly past: () => number;
+  readonly tell: (breach: StormViolation) => void;
+}
+
+/** The client is idle for this long. */
+interface Thinking {
+  readonly type: 'think';
+  readonly ms: number;
+}
+
+export type BankClientAction = ClientRequest | Thinking;
+type Script<T> = Generator<BankClientAction, T, ClientOutcome>;
+export type BankClientScript = Script<never>;
+
+export function* bankClientScript(bank: BankContext): BankClientScript {
+  const { rng, accounts } = bank;
+  const { collects, adds, looksBack, modes = MODES } = bank.habits;
+  for (;;) {
+    let drawn = below(rng, 100);
+    if ((drawn -= collects) < 0) yield { type: 'gc', safePoint: null };
+    else if ((drawn -= adds) < 0) yield* sumAccounts(bank, drawLevel(bank));
+    else if ((drawn -= looksBack) < 0) {
+      const at = bank.past();
+      if (chance(rng, 500_000)) yield* sumAccounts(bank, { at });
+      else {
+        const outcome = yield { type: 'read', keys: accounts, at };
+        if (outcome.status === 'ok') report(bank, outcome);
+      }
+    } else if (chance(rng, bank.habits.byHand ? 850_000 : 500_000))
+      yield* pay(bank, pick(rng, modes));
+    else {
+      const [from, to] = twoOf(bank);
+      yield { type: 'move', amount: between(rng, 1, 20), from, to, ...pick(rng, modes) };
+    }
+  }
+}
+
+/** A sum is right at either level, because a single statement reads a single snapshot. */
+const drawLevel = ({ rng, habits }: BankContext): TxnMode =>
+  habits.byHand && chance(rng, 500_000) ? { pessimistic: true, readCommitted: true } : {};
+
+function* sumAccounts(bank: BankContext, mode: TxnMode): Script<void> {
+  if ((yield { ...mode, type: 'begin', name: null }).status !== 'ok') return;
+  const outcome = yield* read(bank, { ...SCAN, type: 'scan' });
+  if (outcome.status === 'ok') report(bank, outcome);
+  yield* think(bank);
+  const again = yield SCAN;
+  if (again.status === 'ok') report(bank, again);
+  yield ROLLBACK;
+}
+
+function report({ accounts, tell }: BankContext, outcome: ClientOutcome): void {
+  const wrong = totalProblem(accounts, outcome);
+  if (wrong !== null) tell(wrong);
+}
+
+/** Returns the problem with a read of all accounts, or null. */
+export function totalProblem(
+  accounts: readonly string[],
+  outcome: ClientOutcome | null,
+): StormViolation | null {
+  if (outcome?.status !== 'ok' || !('pairs' in outcome.result))
+    return `the accounts cannot be read: ${JSON.stringify(outcome)}`;
+  const pairs = outcome.result.pairs.filter(([key]) => key !== NOTE);
+  const sum = pairs.reduce((all, [, amount]) => all + Number(amount), 0);
+  const total = accounts.length * OPENING_BALANCE;
+  return sum === total && pairs.length === accounts.length
+    ? null
+    : `a transaction reads ${sum} in ${pairs.length} accounts: ${total} was paid in`;
+}
+
+function* pay(bank: BankContext, mode: TxnMode): Script<void> {
+  const { rng } = bank;
+  const level = mode.pessimistic ? drawLevel(bank) : {};
+  if ((yield { ...mode, ...level, type: 'begin', name: null }).status !== 'ok') return;
+  const keys = twoOf(bank);
+  let held = yield* mode.pessimistic === true ? lockAll(rng, keys) : readAll(bank, keys);
+  // A plain read of a locked key is safe only under read committed. If it got an old value, the total would change.
+  if (held !== null && level.readCommitted) held = yield* readAll(bank, keys);
+  if (held === null) {
+    yield ROLLBACK;
+    return;
+  }
+  const [from, to] = keys;
+  const [has, gets] = held;
+  const paid = Math.min(has, between(rng, 1, 20));
+  yield* think(bank);
+  yield { type: 'txn-put', key: from, value: String(has - paid) };
+  yield { type: 'txn-put', key: to, value: String(gets + paid) };
+  if (bank.habits.notes === true && mode.pessimistic === true)
+    yield { type: 'txn-put', key: NOTE, value: from };
+  yield bank.habits.byHand ? { type: 'commit', name: null, stepwise: true } : COMMIT;
+}
+
+type Read = Extract<ClientRequest, { readonly type: 'get' | 'scan' }>;
+
+/** A read of the open transaction, at the leader or at a replica. */
+function* read({ rng, habits: { replicas } }: BankContext, request: Read): Script<ClientOutcome> {
+  if (replicas !== undefined && chance(rng, 500_000)) {
+    const path: ReadPath = { type: 'replica', store: between(rng, 1, replicas) };
+    return yield { ...request, read: path };
+  }
+  return yield request.type === 'get' ? { type: 'txn-get', key: request.key } : SCAN;
+}
+
+type Two<T> = readonly [T, T];
+
+function twoOf({ accounts, rng, habits }: BankContext): Two<string> {
+  const last = accounts.length - 1;
+  if (below(rng, 100) < habits.shops)
+    return [accounts[below(rng, last)] ?? '', accounts[last] ?? ''];
+  const first = below(rng, accounts.length);
+  const second = (first + between(rng, 1, accounts.length - 1)) % accounts.length;
+  return [accounts[first] ?? '', accounts[second] ?? ''];
+}
+
+/** Occasionally idles, sometimes for longer than a lock lives without heartbeats. */
+function* think({ rng, habits }: BankContext): Script<void> {
+  if (below(rng, 100) < habits.thinks) yield { type: 'think', ms: between(rng, 1000, 12_000) };
+}
+
+function* readAll(bank: BankContext, keys: Two<string>): Script<Two<number> | null> {
+  const held: number[] = [];
+  for (const key of keys) {
+    const outcome = yield* read(bank, { type: 'get', key });
+    if (outcome.status !== 'ok' || outcome.result.type !== 'get') return null;
+    held.push(Number(outcome.result.value));
+  }
+  return held as unknown as Two<number>;
+}
+
+/** Locks both keys in one statement or in two. With two, payments in opposite directions may deadlock. */
+function* lockAll(rng: Rng, keys: Two<string>): Script<Two<number> | null> {
+  const held = new Map<string, number>();
+  const wait = pick(rng, [null, null, 300]);
+  for (const own of chance(rng, 500_000) ? [keys] : keys.map((key) => [key])) {
+    const outcome = yield { type: 'lock', keys: own, wait };
+    if (outcome.status !== 'ok' || outcome.result.type !== 'lock') return null;
+    for (const [key, value] of outcome.result.values) held.set(key, Number(value));
+  }
+  return [held.get(keys[0]) ?? 0, held.get(keys[1]) ?? 0];
+}

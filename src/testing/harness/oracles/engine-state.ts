@@ -1,0 +1,154 @@
+// Reads the state of a store's replicas directly from its engine, without using the journal or a projection.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { bytesOn, type DiskImage } from '../../../tikv/disk.ts';
+import type { RegionId } from '../../../tikv/ids.ts';
+import { eventsOfBatch, eventsOfDisk } from '../../../tikv/mvcc/batch-events.ts';
+import type { MvccEvent } from '../../../tikv/mvcc/event.ts';
+import type { Node } from '../../../tikv/node/node.ts';
+import type { Entry } from '../../../tikv/raft/entry.ts';
+import { commandOf } from '../../../tikv/raftstore/command.ts';
+import { regionStatesOn, type RaftApplyState } from '../../../tikv/raftstore/engines.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { decodeRawKey, decodeRawValue } from '../../../tikv/raftstore/raw-codec.ts';
+import type { Region } from '../../../tikv/raftstore/region.ts';
+import type { Store } from '../../../tikv/raftstore/store.ts';
+
+export interface EngineKeyState {
+  value: Bytes | null;
+  commitTs?: number;
+  lock?: { readonly startTs: number; readonly isPrimary: boolean };
+  next?: Bytes | null;
+}
+
+export interface EngineWriteState {
+  readonly value: Bytes | null;
+  readonly isOnDisk: boolean;
+}
+
+export interface EngineReplicaState {
+  readonly role: string;
+  readonly term: number;
+  /** A split or a merge counts once it is on the disk. The range is null until the first snapshot. */
+  readonly range: Region | null;
+  readonly isInstalling: boolean;
+  /** Whether everything that the replica applied is on disk, either in the data or in the log. */
+  readonly isDurable: boolean;
+  /** The newest logged but unapplied write to each encoded key. */
+  readonly pending: ReadonlyMap<Bytes, EngineWriteState>;
+}
+
+export interface EngineStoreState {
+  readonly replicas: ReadonlyMap<RegionId, EngineReplicaState>;
+  /** The source Regions of merges whose write has not reached the disk yet. */
+  readonly leaving: readonly RegionId[];
+  /** Indexed by encoded key. */
+  readonly keys: ReadonlyMap<Bytes, EngineKeyState>;
+}
+
+/** For a node without power, uses its last in-memory state together with the log on its disk. */
+export function engineStateOf(node: Node, disk: DiskImage, hasPower: boolean): EngineStoreState {
+  const saved = node.save() as unknown as { disk: DiskImage; store: ReturnType<Store['save']> };
+  const { disk: memory, store } = saved;
+  const keys = versionsIn(eventsOfDisk(memory));
+  for (const [bound, stored] of bytesOn(memory, 'cf_default'))
+    if (decodeRawKey(bound) !== null) keys.set(bound, { value: decodeRawValue(stored) });
+  const ranges = new Map(
+    regionStatesOn(memory).flatMap(({ state, region }) =>
+      state === 'Tombstone' ? [] : [[region.id, region]],
+    ),
+  );
+  const replicas = store.peers.map(([id, peer]): [RegionId, EngineReplicaState] => {
+    const applied = appliedOn(memory, id);
+    const durable = logOn(disk, id);
+    const tail = (hasPower ? logOn(memory, id) : durable).filter(({ index }) => index > applied);
+    const { role, term } = peer.raft.raft.fields;
+    return [
+      id,
+      {
+        role,
+        term,
+        range: peer.changing?.before ?? ranges.get(id) ?? null,
+        isInstalling: peer.installing !== null || peer.raft.raft.unstable.snapshot !== null,
+        isDurable: Math.max(appliedOn(disk, id), durable.at(-1)?.index ?? 0) >= applied,
+        pending: writesOf(tail, durable, keys),
+      },
+    ];
+  });
+  const leaving = store.peers.flatMap(([, { changing }]) => {
+    const admin = changing && commandOf(changing.entry).admin;
+    return admin?.type === 'commit-merge' ? admin.source.id : [];
+  });
+  return { replicas: new Map(replicas), leaving, keys };
+}
+
+const appliedOn = (disk: DiskImage, region: RegionId): number =>
+  (disk.apply_state?.find(([id]) => id === region)?.[1] as RaftApplyState | undefined)
+    ?.appliedIndex ?? 0;
+
+const logOn = (disk: DiskImage, region: RegionId): Entry[] =>
+  (disk.raft_log ?? [])
+    .filter(([key]) => (key as readonly number[])[0] === region)
+    .map(([, row]) => row as unknown as Entry);
+
+function versionsIn(events: readonly MvccEvent[]): Map<Bytes, EngineKeyState> {
+  const keys = new Map<Bytes, EngineKeyState>();
+  const long = new Map<string, Bytes>();
+  for (const event of events)
+    if (event.type === 'mvcc/value-written') long.set(`${event.startTs} ${event.key}`, event.value);
+  for (const event of events) {
+    if (event.type !== 'mvcc/lock-written' && event.type !== 'mvcc/write-written') continue;
+    const bound = boundOf('txn', event.key);
+    const held = keys.get(bound) ?? { value: null };
+    keys.set(bound, held);
+    const does = 'lockType' in event ? event.lockType : event.writeType;
+    const value =
+      does === 'Put'
+        ? (event.shortValue ?? long.get(`${event.startTs} ${event.key}`) ?? null)
+        : null;
+    if ('lockType' in event)
+      held.lock = { startTs: Number(event.startTs), isPrimary: event.primary === event.key };
+    if (does !== 'Put' && does !== 'Delete') continue;
+    if ('lockType' in event) held.next = value;
+    else if (Number(event.commitTs) > (held.commitTs ?? 0))
+      Object.assign(held, { value, commitTs: event.commitTs });
+  }
+  return keys;
+}
+
+function writesOf(
+  tail: readonly Entry[],
+  durable: readonly Entry[],
+  keys: EngineStoreState['keys'],
+): Map<Bytes, EngineWriteState> {
+  const writes = new Map<Bytes, EngineWriteState>();
+  for (const entry of tail) {
+    if (entry.data === '' || entry.entryType !== 'EntryNormal') continue;
+    const isOnDisk = durable.some(
+      ({ index, term }) => index === entry.index && term === entry.term,
+    );
+    const { ops } = commandOf(entry);
+    for (const op of ops) {
+      const bounds =
+        op.type === 'delete-range'
+          ? [...keys.keys(), ...writes.keys()].filter(
+              (key) => key >= op.from && (op.to === null || key < op.to),
+            )
+          : [op.key];
+      for (const bound of bounds.filter((each) => decodeRawKey(each) !== null))
+        writes.set(bound, { value: op.type === 'put' ? decodeRawValue(op.value) : null, isOnDisk });
+    }
+    for (const [bound, { next }] of versionsIn(eventsOfBatch(ops))) {
+      const known = writes.get(bound);
+      // An entry that only renews a lock does not repeat a long value.
+      const isRenewal =
+        next === null &&
+        eventsOfBatch(ops).some(
+          (each) =>
+            'lockType' in each && each.lockType === 'Put' && boundOf('txn', each.key) === bound,
+        );
+      if (next !== undefined && !(isRenewal && known)) writes.set(bound, { value: next, isOnDisk });
+    }
+  }
+  return writes;
+}

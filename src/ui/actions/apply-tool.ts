@@ -1,0 +1,101 @@
+// Handles clicks on entities by applying the active tool or selecting the entity. A tool is deactivated after one use,
+// unless it is locked or Shift is held.
+
+import type { Command } from '../../sim/command.ts';
+import type { NodeId } from '../../tikv/ids.ts';
+import { isOnBench } from '../navigation/route.ts';
+import { routeNow } from '../navigation/navigate.ts';
+import { setPreview, usePreview } from '../state/selection/preview-store.ts';
+import { closeSheet, closeSide, usePanels } from '../state/selection/panels.ts';
+import { isSameEntity, useFormRequest, type FormRequest } from '../state/selection/entities.ts';
+import {
+  select,
+  setViewer,
+  useViewer,
+  type Entity,
+  type Tool,
+} from '../state/selection/viewer-store.ts';
+import type { Live } from '../state/cluster/live.ts';
+import { commandsOf, lossOf, toolTargets } from './tool-commands.ts';
+import { actAll } from './tools.ts';
+
+export const NO_TOOL = { tool: null, toolKept: false, toolEnd: null } as const;
+
+/** Activates a tool, or deactivates it if it is already active. `end` presets one end of the target link. */
+export function toggleTool(tool: Tool, end: NodeId | null = null): void {
+  if (useViewer.getState().tool === tool && end === null) return setViewer(NO_TOOL);
+  setViewer({ tool, toolKept: false, toolEnd: end });
+  closeSheet();
+}
+
+/** Applies the active tool to the target. Returns false if there is no tool, or it does not apply to the target. */
+export function applyTool(live: Live, target: Entity, keep = false): boolean {
+  const { tool, toolEnd, toolKept } = useViewer.getState();
+  if (tool === null) return false;
+  if (target.type === 'node' && needsLinkEnd(tool, toolEnd)) {
+    if (toolEnd !== null && toolEnd !== target.node)
+      return applyTool(live, { type: 'link', from: toolEnd, to: target.node, both: true }, keep);
+    setViewer({ toolEnd: target.node });
+    return true;
+  }
+  const commands = commandsOf(live.source.world, tool, target);
+  if (commands === null) return false;
+  const hasCost = target.type === 'node' && lossOf(live.source.world, tool, target.node) !== null;
+  const { aim, asksFirst } = usePreview.getState();
+  if (asksFirst && !isSameEntity(aim?.entity, target) && hasCost) {
+    setPreview({ entity: target, tool });
+    return true;
+  }
+  issueAll(live, commands);
+  setPreview(null);
+  setViewer(toolKept || keep ? { toolEnd: null } : NO_TOOL);
+  return true;
+}
+
+/** Whether a node counts as one end of a link, and not as the target itself. */
+export function needsLinkEnd(tool: Tool, end: NodeId | null): boolean {
+  const targets = toolTargets(tool);
+  return targets.includes('link') && (end !== null || !targets.includes('store'));
+}
+
+/** Selects an entity. Selecting a message stops time, so that it does not arrive while selected. */
+export function selectEntity({ session, source }: Live, entity: Entity): void {
+  if (entity.type === 'message') session.stop();
+  // Only stores hold replicas, so selecting a client or PD does not change the Region in focus.
+  const isApart = entity.type === 'node' && source.world.nodes[entity.node]?.kind !== 'store';
+  if (!isApart && 'region' in entity && entity.region !== undefined)
+    setViewer({ region: entity.region });
+  select(entity.type === 'node' ? { type: 'node', node: entity.node } : entity);
+}
+
+/** Handles a click on an entity by applying the active tool, or else selecting the entity. */
+export function clickEntity(live: Live, entity: Entity, keep = false): void {
+  if (applyTool(live, entity, keep)) return;
+  // An active tool would hide the selection.
+  if (isOnBench(routeNow())) setViewer(NO_TOOL);
+  selectEntity(live, entity);
+}
+
+export function openForm(
+  client: NodeId,
+  verb?: FormRequest['verb'],
+  pair?: FormRequest['pair'],
+): void {
+  setViewer(NO_TOOL);
+  select({ type: 'node', node: client });
+  useFormRequest.setState({ isWanted: true, verb, pair });
+}
+
+/** Handles Esc: deactivates the tool, or else clears the selection, or else returns the side panel to Now. */
+export function cancel(): void {
+  const { tool, selection } = useViewer.getState();
+  if (tool === 'drop') closeSide('messages');
+  if (tool !== null) setViewer(NO_TOOL);
+  else if (selection !== null) select(null);
+  else closeSide(usePanels.getState().side);
+}
+
+/** Issues the commands in order. */
+export function issueAll({ session }: Live, commands: readonly Command[]): void {
+  void actAll(session, commands);
+}

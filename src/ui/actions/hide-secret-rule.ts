@@ -1,0 +1,57 @@
+// Redacts console output while the broken rule of a true story is secret. The lab knows nothing about stories and would
+// name the rule.
+
+import { readLine } from '../../lab/console/console.ts';
+import { verbIn } from '../../lab/console/line-verb.ts';
+import type { RunAnswer } from '../../lab/verbs/answers.ts';
+import { brokenName } from '../../projections/topics/rules/mutation-words.ts';
+import type { World } from '../../projections/state/world.ts';
+import { recordsOf } from '../../projections/topics/journal/search.ts';
+import { secretRuleWords } from '../../projections/topics/wording/perspective.ts';
+import { RULE_NAMES } from '../../sim/broken-rules.ts';
+import { citationLines } from '../../projections/topics/rules/source-words.ts';
+import { ALL_RULES } from '../../tikv/node/all-rules.ts';
+import { switchesOf } from '../../tikv/rules/switches.ts';
+
+/** All names are hidden, because a single name missing from a list would stand out. */
+const NAMES = new RegExp(`(?<![\\w/-])(?:${RULE_NAMES.map(brokenName).join('|')})(?![\\w/-])`, 'g');
+
+const withoutNames = (text: string): string => text.replace(NAMES, '???');
+
+/** Removes the lines that cite any rule's source or switch, because they identify a rule as well as its name does. */
+function withoutCitations(text: string): string {
+  const citations = ALL_RULES.flatMap((rule) =>
+    [rule.id, ...switchesOf(rule)].flatMap((name) =>
+      citationLines({ rule: rule.id, override: { type: 'switch', name } }),
+    ),
+  );
+  const hidden = new Set(citations.map((line) => line.trim()));
+  return text
+    .split('\n')
+    .filter((line) => !hidden.has(line.trim()))
+    .join('\n');
+}
+
+export async function hideSecretRule(
+  line: string,
+  answer: RunAnswer,
+  world: World,
+): Promise<RunAnswer> {
+  // A line that cannot be parsed gets only examples, which reveal nothing about this cluster.
+  if (!answer.ok)
+    return answer.kind === 'bad-line' ? answer : { ...answer, reason: withoutNames(answer.reason) };
+  if (answer.kind !== 'text' || answer.look?.type === 'help') return answer;
+  return {
+    ...answer,
+    text: (await rulesAnswer(line, world)) ?? withoutNames(withoutCitations(answer.text)),
+  };
+}
+
+/** Answers `rules` as if no rule were broken. Returns null for any other line. */
+async function rulesAnswer(line: string, world: World): Promise<string | null> {
+  if (verbIn(line)?.verb.word !== 'rules') return null;
+  const read = readLine(line, { nodes: Object.keys(world.nodes), regions: [] });
+  if (!read.ok || read.action.type !== 'look') return null;
+  const text = await read.action.tell({ world: { ...world, broken: [] }, records: recordsOf([]) });
+  return world.broken.length === 0 ? text : [secretRuleWords(), text].join('\n');
+}

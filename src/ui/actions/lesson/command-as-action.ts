@@ -1,0 +1,53 @@
+// Detects when a student issues a lesson step's command from a menu, a key or the console, and plays the step instead.
+// The journal is then the same as after a click on the step's action button.
+
+import type { Session } from '../../../browser/protocol/session-types.ts';
+import type { CommandMatcher } from '../../../scenes/command-matcher.ts';
+import type { Command } from '../../../sim/command.ts';
+import { actionAwaited } from '../../state/lesson/step-action.ts';
+import { shownThread, threadState, type Thread } from './scene-threads.ts';
+
+export function withCommandAsAction(
+  session: Session,
+  thread: Thread,
+  takeAction: () => void,
+): Session {
+  /** The step that was started this way, until it ends or the student pauses it. */
+  let taken: { readonly done: number; readonly isCommand: CommandMatcher } | null = null;
+  const playing = (): CommandMatcher | null => {
+    const { phase, steps, touched } = threadState(thread);
+    if (phase === 'standing' || touched || steps.length !== taken?.done) taken = null;
+    return taken?.isCommand ?? null;
+  };
+  const isWatching = (): boolean =>
+    playing() !== null || actionAwaited(threadState(thread)) !== null;
+  const takes = async (given: Command | string): Promise<boolean> => {
+    // One gesture may issue several of the step's commands, and the first one has already started them all.
+    const started = playing();
+    if (started !== null) return started(given);
+    const { scene, steps } = threadState(thread);
+    const step = scene?.script[steps.length];
+    if (step === undefined) return false;
+    const { commandMatcher } = await import('../../../scenes/command-matcher.ts');
+    const isCommand = await commandMatcher(step, thread.source.live, thread.on.lab);
+    if (!(await isCommand(given)) || thread !== shownThread()) return false;
+    taken = { done: steps.length, isCommand };
+    if (threadState(thread).steps.length === steps.length) takeAction();
+    return true;
+  };
+  return {
+    ...session,
+    give: async (command, mark) =>
+      isWatching() && (await takes(command)) ? { ok: true, op: null } : session.give(command, mark),
+    run: async (line) =>
+      isWatching() && (await takes(line))
+        ? { ok: true, kind: 'nothing', at: thread.left.at }
+        : session.run(line),
+    // Callers resume time after a command, which would advance it before the step has issued its commands.
+    play: () => (playing() === null ? session.play() : undefined),
+    stop() {
+      taken = null;
+      session.stop();
+    },
+  };
+}

@@ -1,0 +1,100 @@
+// Sets the simulation speed in lessons: slow enough to watch a message travel, and faster during long waits. A speed that
+// the user chose is never overridden.
+
+import { useEffect, useRef } from 'react';
+import { OPENING_SPEED } from '../../../browser/protocol/pace.ts';
+import type { Speed } from '../../../browser/protocol/session-types.ts';
+import { isHeavy } from '../../../projections/topics/traffic/loads.ts';
+import { SECOND, type Micros } from '../../../tikv/ids.ts';
+import { useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { wallClock } from '../../clock/wall-clock.ts';
+import { resolveView } from '../../../projections/pictures/views/names.ts';
+
+/** Virtual time per real second. At this speed, a message takes just under a second to arrive. */
+export const LESSON_SPEED: Micros = 36_000;
+/** Pairs of time waited (in milliseconds) and speed multiplier, chosen so that no wait takes ten seconds. */
+const RAMP = [
+  [3500, 2],
+  [5500, 6],
+  [7000, 30],
+] as const;
+
+const FAST_RAMP = [
+  [0, 6],
+  [1200, 30],
+] as const;
+
+/** After Speed up, a wait of five seconds takes about one. */
+const FAST_SPEED: Micros = 4_500_000;
+
+const isAutomatic = (speed: unknown): boolean =>
+  speed === LESSON_SPEED || RAMP.some(([, times]) => speed === LESSON_SPEED * times);
+
+/** Whether this is a default speed rather than one that the user chose. */
+export const isDefaultSpeed = (speed: Speed): boolean =>
+  speed === OPENING_SPEED || speed === LESSON_SPEED;
+
+/** Runs at lesson speed, and gradually speeds up while `waits` says that the user is waiting for something. */
+export function useLessonSpeed(waits: boolean): void {
+  const session = useSession();
+  useEffect(() => {
+    if (session.state().speed === OPENING_SPEED) session.setSpeed(LESSON_SPEED);
+    return () => {
+      if (isAutomatic(session.state().speed)) session.setSpeed(OPENING_SPEED);
+    };
+  }, [session]);
+  useSpeedRamp(waits);
+}
+
+function useSpeedRamp(waits: boolean): void {
+  const session = useSession();
+  // Rates change once a second, and a heavy load has no single message to follow.
+  const isLoaded = useModel(isHeavy);
+  const ramp = useScene(({ scene }) =>
+    resolveView(scene?.picture ?? null).isBrisk ? FAST_RAMP : RAMP,
+  );
+  useEffect(() => {
+    if (!waits) return undefined;
+    const cancels = ramp.map(([after, times]) =>
+      wallClock.after(isLoaded ? after / 10 : after, () => {
+        if (isAutomatic(session.state().speed)) session.setSpeed(LESSON_SPEED * times);
+      }),
+    );
+    return () => {
+      for (const cancel of cancels) cancel();
+      if (isAutomatic(session.state().speed)) session.setSpeed(LESSON_SPEED);
+    };
+  }, [waits, isLoaded, ramp, session]);
+}
+
+/** PD works in seconds, which would be minutes at a lesson's speed. */
+export function useRealTime(): void {
+  const session = useSession();
+  useEffect(() => {
+    const before = session.state().speed;
+    session.setSpeed(SECOND);
+    return () => {
+      if (session.state().speed === SECOND) session.setSpeed(before);
+    };
+  }, [session]);
+}
+
+/** Gradually speeds up time while the calling component is mounted. Returns the handler for Speed up. */
+export function useSpeedUp(): () => void {
+  const session = useSession();
+  const before = useRef<Speed>(LESSON_SPEED);
+  useSpeedRamp(useSessionState().playing);
+  useEffect(
+    () => () => {
+      if (session.state().speed === FAST_SPEED) session.setSpeed(before.current);
+    },
+    [session],
+  );
+  return () => {
+    const { speed } = session.state();
+    if (speed !== FAST_SPEED) before.current = isAutomatic(speed) ? LESSON_SPEED : speed;
+    session.setSpeed(FAST_SPEED);
+    session.play();
+  };
+}

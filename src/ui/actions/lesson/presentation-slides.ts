@@ -1,0 +1,26 @@
+// Opens the slides of a lesson plan or a review as a presentation, and navigates between them.
+
+import { navigate, redirect, routeNow } from '../../navigation/navigate.ts';
+import type { SceneAnchor } from '../../navigation/route.ts';
+import { startPresenting, usePresentation } from './presentation.ts';
+
+/** Presents a plan's meeting, from the slide with this id or else from the first. */
+export function presentPlan(meeting: string, slide?: string): void {
+  navigate({ screen: 'slides', assignment: meeting, slide, present: true });
+  startPresenting();
+}
+
+/** Presents only the review of a stored assignment. */
+export function presentReview(assignment: string): void {
+  navigate({ screen: 'slides', assignment, onlyReview: true, present: true });
+  startPresenting();
+}
+
+/** Each slide counts as a new navigation, so that a lesson gets its own thread, but all share one browser history entry. */
+export function showSlide(slide: string, place?: SceneAnchor): void {
+  const route = routeNow();
+  if (route.screen !== 'slides') return;
+  const { assignment, onlyReview } = route;
+  usePresentation.setState({ chosen: null });
+  redirect({ screen: 'slides', assignment, onlyReview, slide, place });
+}

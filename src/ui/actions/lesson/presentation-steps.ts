@@ -1,0 +1,62 @@
+// Steps a presentation forward and back in response to the presenter's remote.
+
+import { isStalled } from '../../../browser/protocol/downloads.ts';
+import { select, useViewer } from '../../state/selection/viewer-store.ts';
+import type { DeckDirection } from './deck-turns.ts';
+import { lookAtPrevious, runToNext } from '../run-to-event.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { setScene, useScene } from '../../state/lesson/scene-store.ts';
+import { isQuestionShown } from './slide-text.ts';
+import { submitAnswer, backTo, nextStep, previousStep, takeAction } from './scene-player.ts';
+import { usePresentation } from './presentation.ts';
+
+/** A lesson that has failed must not trap the remote. `live` is null until the lesson has a cluster. */
+export const hasFailed = (live: Live | null): boolean =>
+  isStalled() ||
+  useViewer.getState().failure !== null ||
+  live?.session.state().phase.name === 'failed';
+
+/** Handles a press on the remote. A lesson ignores presses while it is replaying toward a step. */
+export function step(live: Live, direction: DeckDirection): void {
+  const { scene, phase, hastens } = useScene.getState();
+  if (scene !== null && phase === 'coming') return;
+  // The presenter's selection belongs to the step that is being left.
+  if (scene !== null) select(null);
+  if (direction === 'prev') return back(live);
+  // A press just after a long step was meant to speed it up, so it must not replace the step's text with a question.
+  if (!hastens) forward(live);
+}
+
+/** Advances from what happened to the question to its answer. Without a lesson, runs to the next notable event. */
+export function forward(live: Live): void {
+  const scene = useScene.getState();
+  if (scene.scene === null) return void runToNext(live);
+  const { chosen } = usePresentation.getState();
+  if (!scene.asking || scene.touched || scene.predicted) return nextStep();
+  usePresentation.setState({ chosen: null });
+  if (!isQuestionShown(scene)) return setScene({ heard: scene.steps.length });
+  submitAnswer(chosen);
+  if (useScene.getState().predicted) nextStep();
+}
+
+/** Performs the next step's action. In a presentation, the class's choice is first submitted as the answer. */
+export function doAction(): void {
+  const { chosen } = usePresentation.getState();
+  usePresentation.setState({ chosen: null });
+  if (chosen !== null) submitAnswer(chosen);
+  takeAction();
+}
+
+export function back(live: Live): void {
+  const scene = useScene.getState();
+  if (scene.scene === null) return lookAtPrevious(live);
+  usePresentation.setState({ chosen: null });
+  // A step that is playing is not counted yet, so going back one more would skip a step.
+  if (scene.phase === 'running' && !isQuestionShown(scene)) return backTo(scene.steps.length);
+  const wasRead = (scene.steps.at(-1)?.answer ?? null) !== null;
+  if (scene.asking && scene.heard === scene.steps.length && !wasRead)
+    return setScene({ heard: null });
+  // Going back from an answer leads to its question.
+  if (scene.phase !== 'running') setScene({ heard: scene.steps.length - 1 });
+  previousStep();
+}

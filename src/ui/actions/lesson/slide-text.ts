@@ -1,0 +1,100 @@
+// Computes the text that a presentation shows at each point of a lesson, one idea at a time: first what happened, then
+// the question, then its answer.
+
+import type { SceneQuestion, SceneStep } from '../../../scenes/scene-format.ts';
+import type { StepDone } from '../../../scenes/scene-run.ts';
+import {
+  markedText,
+  sceneTextRenderer,
+  sceneText,
+  sceneTitle,
+  stepWords,
+} from '../../../scenes/scene-words.ts';
+import type { SceneState } from '../../state/lesson/scene-store.ts';
+import { t } from '../../../language/translate.ts';
+import { inLanguage, type LocalizedText } from '../../../language/authored.ts';
+import type { SlideText } from './present-layout.ts';
+
+const storeNumber = (id: string): string | undefined => /^s(\d)$/.exec(id)?.[1];
+
+const isCounted = (options: SceneQuestion['options']): boolean =>
+  options.filter(({ id }) => storeNumber(id) === undefined).length > 1;
+
+/** Each option's key. Stores use their number, and a single non-store option gets 0. Otherwise options are numbered in order. */
+export function optionKeys({ options }: Pick<SceneQuestion, 'options'>): string[] {
+  return options.map(({ id }, i) => (isCounted(options) ? `${i + 1}` : (storeNumber(id) ?? '0')));
+}
+
+/** Formats each option as a line that begins with its key. */
+export function optionLines(
+  { options }: Pick<SceneQuestion, 'options'>,
+  say: (text: LocalizedText) => string = inLanguage,
+): string[] {
+  const keys = optionKeys({ options });
+  return options.map(({ text }, i) => `[${keys[i]}] ${say(text)}`);
+}
+
+/** Whether the slide shows the question, which it does once the text leading up to it has been read. */
+export const isQuestionShown = (state: SceneState): boolean => {
+  const { asking, predicted, phase, scene, steps, heard } = state;
+  const next = scene?.script[steps.length];
+  if (!next?.ask || (!asking && phase !== 'running')) return false;
+  return (
+    phase === 'running' || predicted || hasNothingToRead(steps.at(-1)) || heard === steps.length
+  );
+};
+
+const hasNothingToRead = (step: StepDone | undefined): boolean =>
+  step === undefined || step.answer !== null;
+
+export function slideTextOf(state: SceneState, chosen: string | null, live: SlideText): SlideText {
+  const { scene, steps, phase, failure, touched, world, answers } = state;
+  const step = steps.at(-1);
+  if (scene === null) return live;
+  if (failure !== null)
+    return {
+      head: t('This lesson cannot go on.'),
+      lines: [t('Page Up goes back to the last step.')],
+    };
+  if (touched)
+    return { head: t('You are exploring.'), lines: [t('Page Down goes back to the lesson.')] };
+  if (world !== null) {
+    if (world.step === null) return { head: t('What if?'), lines: [] };
+    const { title, say } = stepWords(scene, world.step);
+    return { head: title, lines: [say] };
+  }
+  if (step === undefined) return { head: sceneTitle(scene), lines: [] };
+  const say = sceneTextRenderer(scene, step.bound);
+  const next = scene.script[steps.length];
+  // The note that the teacher added to a class link.
+  const noted = state.note !== null && steps.length <= state.note.until ? [state.note.text] : [];
+  if (next?.ask && isQuestionShown(state)) {
+    const slide = questionOf(next.ask, say, markedOf(state, chosen));
+    return { ...slide, lines: [...slide.lines, ...noted] };
+  }
+  const own = answerTo(scene.script[steps.length - 1], answers[step.id] ?? null);
+  const isWrong = own !== null && own.id !== step.answer && own.why !== null;
+  if (phase === 'coming' && steps.length === 0) return { head: sceneTitle(scene), lines: [] };
+  const text = (isWrong ? own.why : scene.script[steps.length - 1]?.say) ?? '';
+  const stretches = markedText(sceneText(scene, text), step.bound);
+  return { head: stepWords(scene, step).title, lines: [say(text)], stretches };
+}
+
+/** What the class chose stays marked while the answer plays. */
+export const markedOf = (
+  { asking, predicted, answers, scene, steps }: SceneState,
+  chosen: string | null,
+): string | null =>
+  asking && !predicted ? chosen : (answers[scene?.script[steps.length]?.id ?? ''] ?? null);
+
+function questionOf(
+  ask: SceneQuestion,
+  say: (text: LocalizedText) => string,
+  chosen: string | null,
+): SlideText {
+  const options = ask.options.map(({ id }) => ({ id, isChosen: id === chosen }));
+  return { head: say(ask.question), lines: optionLines(ask, say), options };
+}
+
+const answerTo = (step: SceneStep | undefined, id: string | null) =>
+  step?.ask?.options.find((option) => option.id === id) ?? null;

@@ -1,0 +1,87 @@
+// Builds the actions for an entity (a node, link, key and so on), including the two that all have: Why and Details.
+
+import { t } from '../../../language/translate.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { entityId } from '../../state/selection/entities.ts';
+import type { Entity, Tool } from '../../state/selection/viewer-store.ts';
+import { askWhy } from '../open-why.ts';
+import { costOf } from '../tool-cost.ts';
+import { commandsOf, toolKind } from '../tool-commands.ts';
+import { issueAll, selectEntity } from '../apply-tool.ts';
+import type { Action } from './action.ts';
+
+/** Without `run`, the action issues its `commands`. */
+export type ActionDef = Omit<Action, 'id' | 'entity' | 'run' | 'place' | 'section'> &
+  Partial<Pick<Action, 'run'>>;
+
+/** Action specs by verb, in display order. A null spec does not currently apply. */
+export type ActionDefs = Readonly<Record<string, ActionDef | null>>;
+
+export function section(
+  entity: Entity,
+  where: Pick<Action, 'place' | 'section' | 'heading' | 'under'>,
+  entries: ActionDefs,
+): Action[] {
+  const id = entityId(entity);
+  return Object.entries(entries).flatMap(([verb, entry]): Action[] => {
+    if (entry === null) return [];
+    const { commands = [], run = (live) => issueAll(live, commands) } = entry;
+    return [{ ...where, ...entry, id: `${verb}:${id}`, entity, run }];
+  });
+}
+
+export const ON_BAR = { place: 'bar', section: 'act' } as const;
+
+/** The action that applies a tool to this entity. `words` supplies the title and overrides the tool's defaults. */
+export function byTool(
+  world: World,
+  tool: Tool,
+  entity: Entity,
+  words: Partial<ActionDef> & Pick<ActionDef, 'title'>,
+): ActionDef {
+  const { word, icon, key, means } = toolKind(tool);
+  return {
+    label: word,
+    icon,
+    shortcut: key,
+    hint: means,
+    tool,
+    commands: commandsOf(world, tool, entity) ?? [],
+    cost: () => costOf(world, tool, entity),
+    ...words,
+  };
+}
+
+/** Overrides for a tool action that removes the fault. */
+export const REPAIR = { icon: 'heal', hint: undefined } as const;
+
+/** Why is the last button on the bar. `name` is a noun phrase, such as “the link between S1 and S2”. */
+export const whyActions = (entity: Entity, name: string): Action[] =>
+  section(
+    entity,
+    { place: 'bar', section: 'ask' },
+    {
+      why: {
+        label: t('Why?'),
+        title: t('Ask why about {name}', { name }),
+        icon: 'help',
+        shortcut: 'Y',
+        run: (live) => {
+          selectEntity(live, entity);
+          askWhy(live);
+        },
+      },
+    },
+  );
+
+/** Selects an entity from the palette, as a click would. */
+export const detailsAction = (entity: Entity, name: string): Action => ({
+  id: `details:${entityId(entity)}`,
+  label: t('Details of {name}', { name }),
+  icon: 'list',
+  place: 'own',
+  section: 'details',
+  entity,
+  keywords: [t('Inspector')],
+  run: (live) => selectEntity(live, entity),
+});

@@ -1,0 +1,86 @@
+// Lazily loads the components that the first screen does not need. Each is fetched when it is first shown, or earlier if
+// the page is idle, so that a later click finds it ready.
+
+import { createElement, lazy, useState, type ComponentType, type ReactNode } from 'react';
+import {
+  isStalled,
+  NotLoaded,
+  inBackground,
+  settledOrStalled,
+  tryOnce,
+} from '../../browser/protocol/downloads.ts';
+
+const loads: (() => Promise<unknown>)[] = [];
+const loadOf = new Map<unknown, () => Promise<unknown>>();
+
+let held: Promise<unknown> = Promise.resolve();
+let isHeld = false;
+
+/** Delays all lazy loading until `until` settles, so that the first screen has the network to itself. */
+export function holdLazyParts(until: Promise<unknown>): void {
+  isHeld = true;
+  held = until.finally(() => (isHeld = false));
+}
+
+/** A visible part must show an error, not a blank, while the styles wait for Try again. */
+async function failIfStalled(): Promise<void> {
+  if (!isStalled()) await settledOrStalled(held);
+  if (isHeld) throw new NotLoaded();
+}
+
+export const afterFirstScreen = <Module>(load: () => Promise<Module>): Promise<Module> =>
+  held.then(() => tryOnce(load));
+
+/** React's `lazy` caches its error, so each failed part registers a function here that recreates it. */
+const resets: (() => void)[] = [];
+
+export function forgetFailedParts(): void {
+  for (const reset of resets.splice(0)) reset();
+}
+
+/** Registers a non-component module for prefetching, and returns `load` unchanged. */
+export function lazyModule<Module>(load: () => Promise<Module>): () => Promise<Module> {
+  loads.push(load);
+  return load;
+}
+
+/** Lazily loads the component that a module exports as `name`. Render it inside a `Loading`. */
+export function lazily<Name extends string, Module extends Record<Name, unknown>>(
+  load: () => Promise<Module>,
+  name: Name,
+  { prefetch = true } = {},
+): Module[Name] {
+  let loaded: ComponentType | undefined;
+  const fetchPart = async () => (loaded = (await load())[name] as ComponentType);
+  if (prefetch) lazyModule(fetchPart);
+  const newLazy = (): ComponentType =>
+    lazy(async () => {
+      try {
+        await failIfStalled();
+        return { default: await afterFirstScreen(fetchPart) };
+      } catch (error) {
+        resets.push(() => (Lazy = newLazy()));
+        throw error;
+      }
+    });
+  let Lazy = newLazy();
+  function LazyPart(props: object): ReactNode {
+    // `lazy` renders a blank at first even if its module is loaded. The choice is fixed, because changing the component
+    // type would lose its state.
+    const [Part] = useState(() => loaded ?? Lazy);
+    return createElement(Part, props);
+  }
+  loadOf.set(LazyPart, fetchPart);
+  return LazyPart as Module[Name];
+}
+
+/** Fetches these components before the rest, so that they open without delay and miss no keystrokes. */
+export function prefetch(...parts: readonly unknown[]): void {
+  for (const [part, load] of loadOf)
+    if (parts.includes(part)) afterFirstScreen(load).catch(() => undefined);
+}
+
+export async function fetchTheRest(): Promise<void> {
+  // A part that fails here is fetched again when it is shown, and reports the error then.
+  for (const load of loads) await inBackground(load).catch(() => undefined);
+}

@@ -1,0 +1,104 @@
+// Outlines the entity that the hovered action would affect, and shows the action's cost below the picture.
+
+import { useEffect, useLayoutEffect, useState } from 'react';
+import { equalPlain } from '../../../base/plain.ts';
+import { t } from '../../../language/translate.ts';
+import { elementOf } from '../../actions/find-element.ts';
+import { targetOf } from '../../actions/entity-element.ts';
+import { commandsOf } from '../../actions/tool-commands.ts';
+import { needsLinkEnd } from '../../actions/apply-tool.ts';
+import type { Box } from '../../drawing/geometry.ts';
+import { useScreenKind } from '../../components/use-size.ts';
+import { setPreview, usePreview, type PreviewTarget } from '../../state/selection/preview-store.ts';
+import { isSameEntity, entityId } from '../../state/selection/entities.ts';
+import { useViewer, type Entity } from '../../state/selection/viewer-store.ts';
+import { useLive } from '../../state/cluster/live.ts';
+import { poll } from '../../clock/timers.ts';
+import { useCost } from './use-actions.ts';
+
+export function TargetOutline({ frame }: { readonly frame: Element }) {
+  const aim = usePreview((state) => (state.isMarked ? state.aim : null));
+  useToolPreview();
+  return aim?.entity === undefined ? null : (
+    <Mark key={entityId(aim.entity)} frame={frame} aim={aim} entity={aim.entity} />
+  );
+}
+
+/** While a tool is active, previews it on whichever node has the pointer or focus. */
+function useToolPreview(): void {
+  const { source } = useLive();
+  const tool = useViewer((viewer) => viewer.tool);
+  const end = useViewer((viewer) => viewer.toolEnd);
+  useEffect(() => {
+    if (tool === null || needsLinkEnd(tool, end)) return undefined;
+    const follow = ({ target }: Event): void => {
+      const { aim, asksFirst } = usePreview.getState();
+      const [entity] = targetOf(target) ?? [];
+      if (asksFirst || isSameEntity(entity, aim?.entity)) return;
+      if (entity?.type === 'node' && commandsOf(source.world, tool, entity) !== null)
+        setPreview({ entity, tool });
+      else if (aim !== null) setPreview(null);
+    };
+    const stop = new AbortController();
+    for (const type of ['pointerover', 'pointermove', 'focusin'])
+      document.addEventListener(type, follow, { signal: stop.signal });
+    return () => {
+      stop.abort();
+      setPreview(null);
+    };
+  }, [source, tool, end]);
+}
+
+interface MarkProps {
+  readonly frame: Element;
+  readonly aim: PreviewTarget;
+  readonly entity: Entity;
+}
+
+/** Returns the entity's box, or null if it is out of view. A link is a line, so only its midpoint is used. */
+function boxOf(entity: Entity, frame: Element): Box | null {
+  const element = elementOf(entity, frame);
+  if (element === null) return null;
+  // In a ring, a store's button is only the name on its card.
+  const store = element.matches('[data-on]') ? element.getAttribute('data-node') : null;
+  const whole = (store && frame.querySelector(`[data-menu-of=${store}]`)) || element;
+  const { left, top, width, height } = whole.getBoundingClientRect();
+  const outer = frame.getBoundingClientRect();
+  const box = { x: left - outer.left, y: top - outer.top, width, height };
+  const x = box.x + width / 2;
+  const y = box.y + height / 2;
+  if (x < 0 || y < 0 || x > outer.width || y > outer.height) return null;
+  return element.matches('[data-link]') ? { x: x - 8, y: y - 8, width: 16, height: 16 } : box;
+}
+
+/** Nothing reports when an entity moves, so its position is polled at this interval. */
+const POLL_MS = 100;
+
+function Mark({ frame, aim, entity }: MarkProps) {
+  const cost = useCost(aim);
+  const hasTool = useViewer(({ tool }) => tool !== null);
+  const asksFirst = usePreview((state) => state.asksFirst);
+  const [box, setBox] = useState<Box | null>(null);
+  const { phone } = useScreenKind();
+  useLayoutEffect(() => {
+    const measure = (): void => {
+      const found = boxOf(entity, frame);
+      setBox((before) => (equalPlain(before, found) ? before : found));
+    };
+    measure();
+    return poll(POLL_MS, measure);
+  }, [frame, entity]);
+  const place = box && { left: box.x, top: box.y, width: box.width, height: box.height };
+  return (
+    <>
+      {place && <div className="aim-mark" data-harmful={cost?.isHarmful} style={place} />}
+      {/* On a phone, the palette's row already shows the cost. */}
+      {cost !== null && (hasTool || !phone) && (
+        <div className="action-note aim-note" role="status">
+          <p data-harmful={cost.isHarmful}>{cost.sentence}</p>
+          {hasTool && asksFirst && <p className="action-confirm">{t('Tap again to confirm.')}</p>}
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,170 @@
+// Shows glossary definitions in place. Terms in a sentence open by mouse, touch or keyboard, and terms in a picture on
+// hover.
+
+import { Popover } from 'radix-ui';
+import { Fragment, useEffect, useRef, useState, type PointerEvent, type ReactNode } from 'react';
+import { TERMS, termsIn, termsOf } from '../../../projections/topics/wording/terms.ts';
+import { ENGLISH, languageNow } from '../../../language/translate.ts';
+import { capital } from '../../../projections/state/format.ts';
+import { unbroken } from '../../drawing/words.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
+import { watchKeys } from '../../navigation/keys.ts';
+import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
+
+/** How long the mouse must hover over a word before its definition appears. */
+const HOVER_MS = 450;
+
+/** A line must not break at a hyphen of `--dry-run`. */
+const FLAG = /(--[a-z][\w-]*)/;
+/** A browser may break a line after any button, so a term is kept together with its number and punctuation. */
+const TRAILING = /^(?: \d+\b)?[.,:;?!’”)，。、：；？！）》]*/;
+const OPENING = /[“(（《]*$/;
+
+const withWholeFlags = (text: string): ReactNode[] =>
+  unbroken(text)
+    .split(FLAG)
+    .map((part, i) =>
+      i % 2 === 0 ? (
+        part
+      ) : (
+        <span key={i} className="term-whole">
+          {part}
+        </span>
+      ),
+    );
+
+/** Renders a sentence in which each glossary term opens its definition. */
+export function Terms({ children }: { children: string }) {
+  const parts = termsIn(children);
+  const trailingOf = (i: number): string =>
+    (parts[i]?.term ?? null) === null ? '' : (TRAILING.exec(parts[i + 1]?.text ?? '')?.[0] ?? '');
+  const openingOf = (i: number): string =>
+    (parts[i]?.term ?? null) === null ? '' : (OPENING.exec(parts[i - 1]?.text ?? '')?.[0] ?? '');
+  return parts.map(({ text, term }, i) =>
+    term === null ? (
+      <Fragment key={i}>
+        {withWholeFlags(
+          text.slice(trailingOf(i - 1).length, text.length - openingOf(i + 1).length),
+        )}
+      </Fragment>
+    ) : (
+      <span key={i} className="term-whole">
+        {openingOf(i)}
+        <TermButton text={text} term={term} />
+        {trailingOf(i)}
+      </span>
+    ),
+  );
+}
+
+function TermButton({ text, term }: { text: string; term: string }) {
+  const [open, setOpen] = useState(false);
+  const cancel = useRef<Cancel>(null);
+  const byMouse = (opens: boolean) => (event: PointerEvent) => {
+    if (event.pointerType !== 'mouse') return;
+    cancel.current?.();
+    if (opens) cancel.current = wallClock.after(HOVER_MS / 2, () => setOpen(true));
+    else setOpen(false);
+  };
+  useEffect(() => () => cancel.current?.(), []);
+  return (
+    <Popover.Root open={open} onOpenChange={setOpen}>
+      <Popover.Trigger asChild>
+        <button
+          type="button"
+          className="term"
+          // Not `onPointerEnter`, which also fires when a word appears under a stationary mouse.
+          onPointerMove={byMouse(true)}
+          onPointerLeave={byMouse(false)}
+          onClick={(event) => {
+            event.preventDefault();
+            setOpen(true);
+          }}
+        >
+          {text}
+        </button>
+      </Popover.Trigger>
+      <Popover.Portal>
+        <Popover.Content
+          className="term-lines"
+          aria-label={capital(languageNow() === ENGLISH ? term : text)}
+          side="top"
+          sideOffset={6}
+          collisionPadding={8}
+          onOpenAutoFocus={(event) => event.preventDefault()}
+        >
+          <Definition term={term} />
+        </Popover.Content>
+      </Popover.Portal>
+    </Popover.Root>
+  );
+}
+
+function Definition({ term }: { term: string }) {
+  const lines = TERMS[term]?.();
+  return (
+    lines && (
+      <div role="status">
+        <p>{lines.is}</p>
+        <p>{lines.why}</p>
+      </div>
+    )
+  );
+}
+
+interface HoveredTerm {
+  readonly term: string;
+  readonly x: number;
+  readonly y: number;
+}
+
+/** Finds the term under the mouse in a picture. Its texts ignore pointer events, so their boxes are tested instead. */
+function termAt(x: number, y: number): HoveredTerm | null {
+  const stage = document.elementFromPoint(x, y)?.closest('.stage');
+  // Untranslated: This is a selector.
+  const texts = 'svg text, .figure-placed .ellipsis, .figure-sheet > .picture-handle';
+  for (const text of stage?.querySelectorAll(texts) ?? []) {
+    const box = text.getBoundingClientRect();
+    if (x < box.left || x > box.right || y < box.top || y > box.bottom) continue;
+    const [term] = termsOf(text.textContent);
+    if (term !== undefined) return { term, x: box.left, y: box.bottom + 8 };
+  }
+  return null;
+}
+
+export function StageTerms() {
+  const [hovered, setHovered] = useState<HoveredTerm | null>(null);
+  useEffect(() => {
+    let cancel: Cancel | undefined;
+    const onMove = ({ clientX, clientY, pointerType, buttons }: globalThis.PointerEvent) => {
+      cancel?.();
+      setHovered(null);
+      if (pointerType !== 'mouse' || buttons !== 0 || useViewer.getState().tool !== null) return;
+      cancel = wallClock.after(HOVER_MS, () => setHovered(termAt(clientX, clientY)));
+    };
+    // A press changes the picture under a stationary pointer, and may open a bar that must not be covered.
+    const onPress = () => {
+      cancel?.();
+      setHovered(null);
+    };
+    const stop = new AbortController();
+    const options = { passive: true, capture: true, signal: stop.signal };
+    addEventListener('pointermove', onMove, options);
+    addEventListener('pointerdown', onPress, options);
+    watchKeys(onPress, stop.signal);
+    return () => {
+      cancel?.();
+      stop.abort();
+    };
+  }, []);
+  if (hovered === null) return null;
+  const left = Math.min(hovered.x, innerWidth - 320);
+  return (
+    <div
+      className="term-lines term-rested"
+      style={{ left, top: Math.min(hovered.y, innerHeight - 120) }}
+    >
+      <Definition term={hovered.term} />
+    </div>
+  );
+}

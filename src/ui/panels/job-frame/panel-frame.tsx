@@ -1,0 +1,51 @@
+// The common frame of the side panel's pages: a back link to Now, a title with controls, and a scrolling body.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { Icon } from '../../components/icon.tsx';
+import { WholeLines } from '../../components/whole-lines.tsx';
+import { showSide } from '../../state/selection/panels.ts';
+import { useInScene } from '../../state/lesson/scene-store.ts';
+import { useNarration } from '../../state/view/use-narration.ts';
+
+interface PanelFrameProps {
+  readonly title: string;
+  /** Shown beside the title. */
+  readonly controls?: ReactNode;
+  /** A footer that stays fixed below the scrolling body. */
+  readonly foot?: ReactNode;
+  readonly children: ReactNode;
+}
+
+export function PanelFrame({ title, controls, foot, children }: PanelFrameProps) {
+  return (
+    <section className="job" aria-label={title}>
+      <PanelHead title={title}>{controls}</PanelHead>
+      <WholeLines className="job-body">{children}</WholeLines>
+      {foot && <footer className="job-foot">{foot}</footer>}
+    </section>
+  );
+}
+
+/** The header alone, for a panel that does its own scrolling. */
+export function PanelHead({ title, children }: { title?: string; children?: ReactNode }) {
+  const isInScene = useInScene();
+  return (
+    <header className="job-head">
+      <p className="job-back">
+        <button type="button" onClick={() => showSide('now')}>
+          <Icon name="left" />
+          {isInScene ? t('Lesson') : t('Now')}
+        </button>
+        {!isInScene && <Headline />}
+      </p>
+      {title !== undefined && <h2 className="job-title">{title}</h2>}
+      {children && <div className="job-controls">{children}</div>}
+    </header>
+  );
+}
+
+function Headline() {
+  const { what } = useNarration();
+  return <span className="ellipsis">{what}</span>;
+}

@@ -1,0 +1,227 @@
+// Renders the Safety checks panel: all checks, the evidence for those that failed, and the rules that are switched off or
+// rewritten.
+
+import type { ReactNode } from 'react';
+import type { ProvenViolation } from '../../../browser/protocol/session-types.ts';
+import { builtInExercises } from '../../../exercises/catalog.ts';
+import { t, translatePhrase } from '../../../language/translate.ts';
+import { violationHeading } from '../../../projections/topics/rules/violation-words.ts';
+import { ruleStatus } from '../../../projections/topics/rules/decisions.ts';
+import { invariantTitle } from '../../../projections/topics/rules/invariant-titles.ts';
+import { invariantWords } from '../../../projections/topics/rules/invariant-words.ts';
+import { brokenWords as switchedOffWords } from '../../../projections/topics/rules/mutation-words.ts';
+import { shortClock } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { asSentence } from '../../../projections/topics/wording/line.ts';
+import { secretRuleWords } from '../../../projections/topics/wording/perspective.ts';
+import { SAME_TOTAL } from '../../../sim/judges/bank.ts';
+import { ALL_RULES } from '../../../tikv/node/all-rules.ts';
+import { switchesOf } from '../../../tikv/rules/switches.ts';
+import { findTheHarm, restoreAction } from '../../actions/table/rule-actions.ts';
+import { act } from '../../actions/tools.ts';
+import { queryAt } from '../../actions/why-answer.ts';
+import { BreakMenu } from './break-menu.tsx';
+import { ShowRuleButton } from './show-rule-button.tsx';
+import { Witnesses } from './witnesses.tsx';
+import { Button } from '../../components/button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { useLive, useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
+import { isCaseOpen, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
+import { PanelFrame } from '../job-frame/panel-frame.tsx';
+import { useChecks } from './use-checks.ts';
+import { askWhy } from '../../actions/open-why.ts';
+import { openExercise } from '../../actions/lesson/open-exercise.ts';
+
+export function ChecksPanel() {
+  const { violations } = useSessionState();
+  const checks = useChecks();
+  const holding = checks.filter(({ id }) =>
+    violations.every((each) => each.violation.judge !== id),
+  );
+  const count = holding.length;
+  const footer = (
+    <div className="button-row">
+      <BreakMenu />
+      <Button look="small" aria-haspopup="dialog" onClick={findTheHarm}>
+        {t('Find the harm')}
+      </Button>
+    </div>
+  );
+  return (
+    <PanelFrame title={t('Safety checks')} foot={footer}>
+      <div role="status">
+        {violations.toReversed().map((objection) => (
+          <Violation key={objection.violation.judge} objection={objection} />
+        ))}
+      </div>
+      {violations.length === 0 && (
+        <>
+          <p className="job-answer">{t('All {count} safety checks pass.', { count })}</p>
+          <p className="job-note">
+            {t(
+              'Loom runs them after every event, and never steps in. If the nodes break a rule, a check can fail.',
+            )}
+          </p>
+        </>
+      )}
+      <SwitchedOff />
+      <WrittenRules />
+      <section className="job-part">
+        <h3 className="small-heading">
+          {violations.length === 0
+            ? t('What Loom checks')
+            : t('{count, plural, one {# other check passes} other {# other checks pass}}', {
+                count,
+              })}
+        </h3>
+        <ul>
+          {holding.map(({ id, name }) => (
+            <li key={id} className="invariant">
+              <Icon name="check" />
+              <strong>{invariantTitle(name)}</strong>
+              <code>{id}</code>
+              <p>{invariantWords(name)}</p>
+            </li>
+          ))}
+        </ul>
+      </section>
+      {checks.every(({ name }) => name !== SAME_TOTAL) && <UncheckedTotal />}
+    </PanelFrame>
+  );
+}
+
+const UncheckedTotal = (): ReactNode => (
+  <section className="job-part" aria-label={t('Not checked here')}>
+    <h3 className="small-heading">{t('Not checked here')}</h3>
+    <p className="job-note">
+      {t(
+        '“{check}” needs a lesson that names its accounts. In this cluster, any write may change the total.',
+        { check: invariantTitle(SAME_TOTAL) },
+      )}
+    </p>
+  </section>
+);
+
+function Violation({ objection }: { readonly objection: ProvenViolation }) {
+  const live = useLive();
+  const { name, judge, at, says, record } = objection.violation;
+  return (
+    <section className="violation" aria-label={t('A safety check failed')}>
+      <h3 className="job-answer">{asSentence(violationHeading(name))}</h3>
+      <p className="job-note">{translatePhrase(says)}</p>
+      <Button
+        look="small"
+        className="violation-why"
+        onClick={() => askWhy(live, { type: 'event', key: `${record}` })}
+      >
+        {t('Why?')}
+      </Button>
+      <p className="violation-rule">
+        {t('{check} ({judge}) failed at {time}\u00a0s, in record {record, number}. {says}', {
+          check: invariantTitle(name),
+          judge,
+          time: shortClock(at),
+          record,
+          says: invariantWords(name),
+        })}
+      </p>
+      <Witnesses objection={objection} />
+    </section>
+  );
+}
+
+const offOf = (world: World): readonly string[] => world.broken;
+
+function SwitchedOff() {
+  const live = useLive();
+  const off = useModel(offOf);
+  const isSecret = useScene(isCaseOpen);
+  if (off.length === 0) return null;
+  return (
+    <section className="job-part" aria-label={t('Switched off')}>
+      <h3 className="small-heading">{t('Switched off on every node')}</h3>
+      {off.map((rule, place) => {
+        const restore = restoreAction(rule, place, isSecret);
+        return (
+          <div key={rule} className="changed-rule">
+            <p>{isSecret ? secretRuleWords() : switchedOffWords(rule) || rule}</p>
+            <Button look="small" onClick={() => restore.run(live)}>
+              {restore.label}
+            </Button>
+            {!isSecret && <RulesUnder name={rule} />}
+          </div>
+        );
+      })}
+    </section>
+  );
+}
+
+/** Whether the scene started with a rule switched off, and may still ask the reader which one it is. */
+const isPuzzleOpen = ({ scene, steps }: SceneState): boolean =>
+  scene !== null &&
+  scene.cluster.mutations.length > 0 &&
+  scene.script.findLastIndex(({ ask }) => ask !== null) >= steps.length;
+
+/** Shows a button for each rule that a switch affects. If there are several, each is labeled with its id. */
+function RulesUnder({ name }: { readonly name: string }): ReactNode {
+  const live = useLive();
+  if (useScene(isPuzzleOpen)) return null;
+  const { source } = live;
+  const rules = ALL_RULES.filter((rule) => switchesOf(rule).includes(name));
+  return rules.map(({ id }) => (
+    <div key={id}>
+      {rules.length > 1 && (
+        <p>
+          <code>{id}</code>
+        </p>
+      )}
+      <ShowRuleButton
+        look="small"
+        decision={() => ruleStatus(queryAt(live, source.world, source.shownAt()), id)}
+        sentence={switchedOffWords(name) || name}
+      />
+    </div>
+  ));
+}
+
+const writtenOf = (world: World): World['written'] => world.written;
+
+function WrittenRules() {
+  const session = useSession();
+  const written = Object.entries(useModel(writtenOf));
+  if (written.length === 0) return null;
+  return (
+    <section className="job-part" aria-label={t('Written rules')}>
+      <h3 className="small-heading">
+        {t('This cluster runs on {count, plural, one {a written rule} other {# written rules}}', {
+          count: written.length,
+        })}
+      </h3>
+      {written.map(([rule, text]) => {
+        const exercise = builtInExercises().find((each) => each.rule === rule);
+        return (
+          <div key={rule} className="changed-rule">
+            <p>{exercise?.prompt ?? rule}</p>
+            <code>{text}</code>
+            <div className="button-row">
+              {exercise !== undefined && (
+                <Button
+                  look="small"
+                  onClick={() => openExercise({ screen: 'rule', name: exercise.name })}
+                >
+                  {t('Open the exercise')}
+                </Button>
+              )}
+              <Button
+                look="small"
+                onClick={() => void act(session, { type: 'write-rule', rule, text: null })}
+              >
+                {t('Restore {source}’s rule', { source: exercise?.source ?? 'TiKV' })}
+              </Button>
+            </div>
+          </div>
+        );
+      })}
+    </section>
+  );
+}

@@ -1,0 +1,138 @@
+// Renders the buttons under the narrator's headline: Why, the figure that explains it, and one suggested next action.
+
+import { useRef, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { pdMembers } from '../../../projections/topics/cluster/pd-group.ts';
+import { replicasOf } from '../../../projections/topics/cluster/selectors.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import { type Action, perform } from '../../actions/table/action.ts';
+import { useActions } from '../action-bar/use-actions.ts';
+import { Button } from '../../components/button.tsx';
+import { type Live, useLive, useModel } from '../../state/cluster/live.ts';
+import { openedByClusterTab, regionNow, useView } from '../../state/view/use-view.ts';
+import { useBankStep } from './bank-step.ts';
+import { tryNext } from './try-next.ts';
+import { narration, useNarratorVersion } from '../../state/view/narration.ts';
+import { headlineLinks } from '../../../projections/explanations/actions/headline-links.ts';
+import { askWhy } from '../../actions/open-why.ts';
+import { setViewer } from '../../state/selection/viewer-store.ts';
+import { useBrokenInvariants } from '../../state/view/use-violations.ts';
+import { lazily } from '../../components/lazy-component.ts';
+import { Loading } from '../../components/loading.tsx';
+
+const HelpButton = lazily(() => import('./step-table-buttons.tsx'), 'HelpButton');
+const RuleLink = lazily(() => import('./step-table-buttons.tsx'), 'RuleLink');
+
+function whyNothing(world: World, _now: Micros, region: RegionId): string | null {
+  if (replicasOf(world, region).length > 0) return null;
+  const members = pdMembers(world);
+  const left = members.filter((member) => world.nodes[member]?.status !== 'destroyed');
+  return left.length * 2 <= members.length
+    ? t(
+        'Stores need PD to start, and PD lost its disk. You can start over, or open another cluster.',
+      )
+    : null;
+}
+
+const listSuggestion = (live: Live): Action[] =>
+  [
+    tryNext(
+      live.source.world,
+      regionNow(live),
+      narration(live.source.world, live.source.shownAt()),
+    ) ?? [],
+  ].flat();
+
+/** The suggested action for the current headline, if there is one. */
+export function useSuggestion(): Action | undefined {
+  useNarratorVersion();
+  return useActions(listSuggestion)[0];
+}
+
+const leaveFigure = (live: Live): void =>
+  setViewer({ view: openedByClusterTab(live), region: null });
+
+interface Props {
+  readonly isFigure: boolean;
+}
+
+export const NextStep = (props: Props): ReactNode => (
+  <>
+    <Links {...props} />
+    <StepButton {...props} />
+  </>
+);
+
+function Links({ isFigure }: Props): ReactNode {
+  const live = useLive();
+  const broken = useBrokenInvariants();
+  const speaker = useNarratorVersion();
+  const { why, figure, region } = useModel(
+    (world, now) => headlineLinks(world, narration(world, now, broken)),
+    [broken, speaker],
+  );
+  const isSteps = useView() === 'steps';
+  const hasJumpedBack = useRef(false);
+  // One button both opens and leaves the figure, so that it keeps the focus.
+  const toggle = (): void => {
+    if (hasJumpedBack.current && isFigure) live.source.lookBack.backToNow();
+    hasJumpedBack.current = !isFigure && figure !== null && figure.at !== null;
+    if (isFigure || figure === null) return leaveFigure(live);
+    setViewer({ view: figure.name, ...(region !== null && { region }) });
+    if (figure.at !== null) live.source.lookBack.to(figure.at);
+  };
+  return (
+    <p className="headline-links">
+      {why !== null && (
+        <Button look="text" onClick={() => askWhy(live, why)}>
+          {t('Why?')}
+        </Button>
+      )}
+      {isSteps && why?.type === 'operation' && (
+        <Loading isSmall>
+          <RuleLink about={why} />
+        </Loading>
+      )}
+      {!isSteps && (isFigure || figure !== null) && (
+        <Button look="text" onClick={toggle}>
+          {isFigure ? t('Back to the cluster') : figure?.label}
+        </Button>
+      )}
+    </p>
+  );
+}
+
+export function StepButton(props: Props): ReactNode {
+  return useView() === 'steps' ? (
+    <Loading isSmall>
+      <HelpButton />
+    </Loading>
+  ) : (
+    <SuggestionButton {...props} />
+  );
+}
+
+function SuggestionButton({ isFigure }: Props): ReactNode {
+  const live = useLive();
+  const action = useSuggestion();
+  const why = useModel(whyNothing);
+  const usual = action && { label: action.title ?? action.label, run: () => perform(live, action) };
+  const step = useBankStep() ?? usual;
+  if (step === undefined) return why !== null && <p className="job-note">{why}</p>;
+  return (
+    <Button
+      className="job-button try-next"
+      look="primary"
+      // Ignore the second click of a double click, which would trigger the next suggestion.
+      onClick={({ detail }) => {
+        if (detail > 1) return;
+        // The figure explained the last headline, and may show nothing of this step.
+        if (isFigure) leaveFigure(live);
+        void step.run(live);
+      }}
+    >
+      {step.label}
+    </Button>
+  );
+}

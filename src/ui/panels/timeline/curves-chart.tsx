@@ -1,0 +1,244 @@
+// Renders the timeline under heavy load as per-second charts: completed versus requested operations, and median latency.
+
+import { memo, useMemo, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { duration, series } from '../../../projections/state/format.ts';
+import type { MoveMark } from '../../../projections/state/timeline.ts';
+import type { TrafficSecond } from '../../../projections/state/traffic.ts';
+import { SECOND, type Micros } from '../../../tikv/ids.ts';
+import { Icon } from '../../components/icon.tsx';
+import { Patterns } from '../../drawing/patterns.tsx';
+import { useIsPast, useLive, useLiveModel, useModel } from '../../state/cluster/live.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { perspectiveAt } from '../../state/lesson/scene-perspective.ts';
+import { useWhyMarks } from '../../state/selection/why-marks.ts';
+import { TrafficWhy } from '../../views/cluster/traffic/traffic-why.tsx';
+import { DiscardedPast, NowMark, Playhead, useNowMark } from './playhead.tsx';
+import { AxisTicks, GrowingBand } from './time-band.tsx';
+import { Labels } from './timeline-commands.tsx';
+import { extentAround, layoutTimeline, px, type TimelineLayout } from './timeline-layout.ts';
+import {
+  timelineModel,
+  timelineDescription,
+  type PartProps,
+  type TimelineModel,
+} from './timeline-model.ts';
+import { TimelineScrub } from './timeline-scrub.tsx';
+import type { TimelineViewProps } from './timeline-view.tsx';
+import { useTimelineWindow } from './use-window.ts';
+import { placeSteps, StepLeads, WhySteps } from './why-steps.tsx';
+import { curveLabels, moveLabels, pdMovesIn } from './curve-labels.ts';
+import {
+  curvePaths,
+  curveRows,
+  curvesSpan,
+  secondBefore,
+  secondsIn,
+  demandLabel,
+  type CurveRows,
+} from './curves-model.ts';
+import { SecondPicker } from './second-picker.tsx';
+
+export interface CurvesProps extends TimelineViewProps {
+  /** A strip has no time controls beside it, so it cannot be scrubbed. */
+  readonly isStrip?: boolean;
+}
+
+export const Curves = memo(function Curves({
+  width,
+  height,
+  phone,
+  isStrip,
+}: CurvesProps): ReactNode {
+  const span = useLiveModel((world, now) => curvesSpan(world, now, phone), [phone]);
+  const window = useTimelineWindow(span, false, phone);
+  const layout = useMemo(
+    () => layoutTimeline(window, { width, left: phone ? 96 : 176, rightMargin: phone ? 12 : 20 }),
+    [window, width, phone],
+  );
+  const rows = curveRows(height);
+  const model = useMarks(layout);
+  const moves = moveLabels(model.moves, layout);
+  const seconds = useLiveModel((world) => secondsIn(world, window), [window]);
+  const marks = useWhyMarks((why) => why.marks);
+  const { places, discs } = placeSteps(marks, layout, phone);
+  const place = { layout, rows };
+  const now = useNowMark(place);
+  const isPast = useIsPast();
+  const viewBox = `0 0 ${width} ${height}`;
+  return (
+    <>
+      <svg
+        className="timeline-drawing curves"
+        viewBox={viewBox}
+        role="img"
+        aria-label={timelineDescription(model, moves)}
+      >
+        <Patterns prefix="timeline" />
+        <Causes model={model} {...place} />
+        <Plots seconds={seconds} {...place} />
+        {/* PD often moves right after a command, so its labels get their own row. */}
+        {moves.map(({ x, shown }) => (
+          <text
+            key={x}
+            className="curve-label"
+            data-move
+            x={x}
+            y={rows.time.foot - 3}
+            textAnchor="end"
+          >
+            {shown}
+          </text>
+        ))}
+        {rows.axis !== null && <AxisTicks layout={layout} y={rows.axis} />}
+        {isPast && <DiscardedPast {...place} />}
+        {marks !== null && <StepLeads marks={marks} places={places} {...place} />}
+        {now !== null && <NowMark x={now} discs={discs} {...place} />}
+      </svg>
+      <CurrentValues rows={rows} phone={phone} />
+      {isStrip ? (
+        <SecondPicker seconds={seconds} {...place} />
+      ) : (
+        <TimelineScrub model={model} layout={layout}>
+          <SecondPicker seconds={seconds} {...place} />
+        </TimelineScrub>
+      )}
+      <Labels
+        model={model}
+        {...place}
+        more={[]}
+        obstacles={now === null ? discs : [...discs, extentAround(now, 18)]}
+        size={phone ? 12 : 13}
+        leads
+      />
+      <svg className="timeline-above" viewBox={viewBox} aria-hidden="true">
+        <Playhead discs={discs} {...place} />
+      </svg>
+      {marks !== null && <WhySteps marks={marks} places={places} {...place} />}
+    </>
+  );
+});
+
+/** A shorter leaderless period, as in a leader transfer, would be too small to see. */
+const OUTAGE_FROM = SECOND / 2;
+
+type Marks = TimelineModel & { readonly moves: readonly MoveMark[] };
+
+function useMarks(layout: TimelineLayout): Marks {
+  const scene = useScene();
+  return useLiveModel(
+    (world, now) => {
+      const model = timelineModel(world, layout, { region: null, showsTerms: false });
+      // A challenge's own commands would give away what the user has to find.
+      const isShown = ({ at }: { readonly at: Micros }): boolean =>
+        !scene.scene?.challenge || perspectiveAt(scene, at).actor === 'you';
+      const commands = curveLabels(world, model.commands.filter(isShown));
+      const bands = model.bands.filter(({ from, to }) => (to ?? now) - from >= OUTAGE_FROM);
+      return { ...model, bands, commands, moves: pdMovesIn(world, layout.window).filter(isShown) };
+    },
+    [layout, scene],
+  );
+}
+
+/** Marks what may explain a change in the curves: commands, splits, PD's moves and leaderless periods. */
+const Causes = ({ model, layout, rows }: PartProps & { readonly model: Marks }): ReactNode => (
+  <>
+    {model.bands.map(({ key, ...band }) => (
+      <GrowingBand
+        key={key}
+        {...band}
+        texts={[]}
+        size={12}
+        layout={layout}
+        y={rows.band}
+        height={rows.bandHeight}
+      />
+    ))}
+    <path
+      className="curve-rule"
+      d={model.splits.map(({ at }) => `M${layout.x(at)} ${rows.writes}v6`).join('')}
+    />
+    <path
+      className="curve-move"
+      d={model.moves.map(({ at }) => `M${layout.x(at)} ${rows.band - 4}V${rows.foot}`).join('')}
+    />
+    {model.commands.map(({ key, at, kind }) => (
+      <path
+        key={key}
+        data-mark={kind}
+        className={kind === 'fault' ? 'fault-line' : 'curve-rule'}
+        d={`M${layout.x(at)} ${rows.marks - 6}V${rows.foot}`}
+      />
+    ))}
+  </>
+);
+
+interface PlotsProps {
+  readonly seconds: readonly TrafficSecond[];
+  readonly layout: TimelineLayout;
+  readonly rows: CurveRows;
+}
+
+function Plots({ seconds, layout, rows }: PlotsProps): ReactNode {
+  const paths = curvePaths(seconds, layout, rows);
+  const label = demandLabel(seconds.at(-1), layout);
+  return (
+    <>
+      <path className="curve-area" d={paths.area} />
+      <path className="curve-failed" d={paths.failed} />
+      {[rows.done, rows.time].map(({ foot }) => (
+        <path
+          key={foot}
+          className="curve-rule"
+          d={`M${layout.left} ${foot + 0.5}H${layout.right}`}
+        />
+      ))}
+      <path className="curve-done" d={paths.done} />
+      <path className="curve-wanted" d={paths.wanted} />
+      <path className="curve-median" d={paths.median} />
+      {label !== null && (
+        <text
+          className="curve-label"
+          x={label.x}
+          y={Math.min(paths.wantedY + (label.isAfter ? 5 : 13), rows.done.foot - 4)}
+          textAnchor={label.isAfter ? 'start' : 'end'}
+        >
+          {label.words}
+        </text>
+      )}
+    </>
+  );
+}
+
+/** Shows the values for the last complete second before the playhead. */
+function CurrentValues({
+  rows,
+  phone,
+}: {
+  readonly rows: CurveRows;
+  readonly phone: boolean;
+}): ReactNode {
+  const { source } = useLive();
+  const { done: rate = 0, median = null } =
+    useModel((_, now) => secondBefore(source.live, now), [source]) ?? {};
+  const time = median === null ? '–' : duration(median);
+  return (
+    <dl className="curve-figures" data-large={rows.axis !== null || undefined}>
+      <div style={{ top: px(Math.min(rows.done.foot, rows.time.foot - 39)) }}>
+        <dt>{t('Done (context: requests that were completed)')}</dt>
+        <dd data-done={rate > 0 || undefined}>
+          {phone ? t('{rate}/s', { rate }) : t('{rate} a second', { rate })}
+        </dd>
+      </div>
+      <div style={{ top: px(rows.time.foot) }}>
+        <dt>{t('Typical time')}</dt>
+        <dd>
+          <TrafficWhy className="curve-time" says={series([t('Typical time'), time])}>
+            {time}
+            <Icon name="help" size={14} />
+          </TrafficWhy>
+        </dd>
+      </div>
+    </dl>
+  );
+}

@@ -1,0 +1,58 @@
+// Renders the top of a Why summary: its one-sentence answer, where the time went, and any remarks.
+
+import type { ReactNode } from 'react';
+import { paragraph } from '../../../language/translate.ts';
+import { lengthInLetters } from '../../../language/text-width.ts';
+import type { Trace } from '../../../projections/topics/trace/trace.ts';
+import {
+  remarksOf,
+  reasonSentence,
+  type WhySummary,
+} from '../../../projections/explanations/why/answer/summary.ts';
+import { harmlessFaultWords } from '../../../projections/explanations/why/explained-trace.ts';
+import type { PerspectiveAt } from '../../../projections/topics/wording/perspective.ts';
+import { TraceBar } from '../../drawing/waterfall.tsx';
+import { unbroken } from '../../drawing/words.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { perspectiveAt } from '../../state/lesson/scene-perspective.ts';
+import { BreakdownBar } from './breakdown-bar.tsx';
+
+/** A longer sentence uses a smaller font, so that the content below it stays visible. */
+const LARGE_LETTERS = 84;
+
+interface Props {
+  readonly brief: WhySummary;
+  readonly trace: Trace | null;
+  /** Appended to the bar's legend. */
+  readonly children?: ReactNode;
+}
+
+export function SummaryLead({ brief, trace, children }: Props) {
+  const scene = useScene();
+  const perspectives: PerspectiveAt = (at, command) => perspectiveAt(scene, at, command);
+  const sentence = reasonSentence(brief.reason, perspectives);
+  const remarks = [remarksOf(brief), trace === null ? [] : harmlessFaultWords(trace, perspectives)]
+    .filter((sentences) => sentences.length > 0)
+    .map((sentences) => paragraph(sentences));
+  return (
+    <>
+      <p
+        id="why-sentence"
+        className="job-headline why-sentence"
+        data-long={lengthInLetters(sentence) > LARGE_LETTERS || undefined}
+      >
+        {unbroken(sentence)}
+      </p>
+      {trace === null ? (
+        <BreakdownBar brief={brief}>{children}</BreakdownBar>
+      ) : (
+        <TraceBar trace={trace}>{children}</TraceBar>
+      )}
+      {remarks.map((remark, i) => (
+        <p key={i} className="job-note why-remarks">
+          {unbroken(remark)}
+        </p>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,151 @@
+// Wraps `localStorage` and `sessionStorage` for data that must survive a reload. Tabs share localStorage without a lock,
+// so a tab may read a stale value. A key that several tabs write may therefore hold only a preference, where the last
+// write wins. User work gets a new key for each item.
+
+import { t } from '../../language/translate.ts';
+import { isEmbedScreen } from '../navigation/opening-query.ts';
+import { showNotice } from './notices.ts';
+import { isRecord } from '../../base/plain.ts';
+import { wallClock } from '../clock/wall-clock.ts';
+
+type StorageArea = 'localStorage' | 'sessionStorage';
+
+const PREFIX = 'loom.';
+
+/** What this tab has read or written in localStorage, by full key, so that it can be restored if the browser clears it. */
+const known = new Map<string, string>();
+
+/** An embed behaves as if the browser blocked storage, so that it is the same for every reader and leaves nothing behind. */
+function storage(where: StorageArea): Storage {
+  // Untranslated: every caller catches this.
+  if (isEmbedScreen()) throw new Error('An embed has no storage.');
+  return globalThis[where];
+}
+
+/** Returns null if nothing is stored, or the browser blocks storage. */
+export function readText(where: StorageArea, key: string): string | null {
+  try {
+    const text = storage(where).getItem(PREFIX + key);
+    if (where === 'localStorage' && text !== null) known.set(PREFIX + key, text);
+    return text;
+  } catch {
+    return null;
+  }
+}
+
+/** Returns false if storage is blocked or full. */
+export function writeText(where: StorageArea, key: string, text: string): boolean {
+  try {
+    storage(where).setItem(PREFIX + key, text);
+    if (where === 'localStorage') known.set(PREFIX + key, text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Returns undefined if the text is not JSON. */
+export function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns null if nothing readable is stored. The caller must validate the fields. */
+export function readLocal(
+  where: StorageArea,
+  key: string,
+): Readonly<Record<string, unknown>> | null {
+  const data = parseJson(readText(where, key) ?? '');
+  return isRecord(data) ? data : null;
+}
+
+export const writeLocal = (where: StorageArea, key: string, data: object): boolean =>
+  writeText(where, key, JSON.stringify(data));
+
+export function removeLocal(key: string): void {
+  known.delete(PREFIX + key);
+  try {
+    storage('localStorage').removeItem(PREFIX + key);
+  } catch {
+    // Blocked storage holds nothing to remove.
+  }
+}
+
+/** Whether localStorage currently accepts writes. Check this before promising that something will be saved. */
+export function canStore(): boolean {
+  const isTaken = writeText('localStorage', 'probe', '');
+  removeLocal('probe');
+  return isTaken;
+}
+
+/** A key of localStorage and its value. */
+export interface LocalItem {
+  readonly key: string;
+  readonly text: string;
+}
+
+/** The items whose keys start with `kind.`, last key first. For keys from `newKey`, that is newest first. */
+export function itemsOf(kind: string): LocalItem[] {
+  return allKeys()
+    .filter((key) => key.startsWith(`${PREFIX}${kind}.`))
+    .toSorted()
+    .toReversed()
+    .flatMap((fullKey) => {
+      const key = fullKey.slice(PREFIX.length);
+      const text = readText('localStorage', key);
+      return text === null ? [] : [{ key, text }];
+    });
+}
+
+function allKeys(): string[] {
+  try {
+    return Object.keys(storage('localStorage'));
+  } catch {
+    return [];
+  }
+}
+
+let lastStamp = 0;
+
+/** A key that no other tab will choose. It sorts by time. */
+export function newKey(kind: string): string {
+  lastStamp = Math.max(lastStamp + 1, wallClock.date());
+  const [random = 0] = crypto.getRandomValues(new Uint32Array(1));
+  return `${kind}.${lastStamp.toString(36).padStart(9, '0')}-${random.toString(36).padStart(7, '0')}`;
+}
+
+/** Calls `changed` when another tab changes a key that starts with `start`, or clears the storage. */
+export function watchOtherTabs(start: string, changed: () => void): void {
+  addEventListener('storage', ({ key, newValue }) => {
+    if (key === null) storeAgain();
+    else if (newValue === null) known.delete(key);
+    else if (known.has(key)) known.set(key, newValue);
+    if (key === null || key.startsWith(PREFIX + start)) changed();
+  });
+}
+
+function storeAgain(): void {
+  const stored = new Set(allKeys());
+  const written = [...known]
+    .filter(([key]) => !stored.has(key))
+    .map(([key, text]) => writeText('localStorage', key.slice(PREFIX.length), text));
+  if (written.length === 0) return;
+  showNotice({
+    topic: 'cleared',
+    head: t('The browser cleared your settings, and any lessons, progress and homework.'),
+    text: written.includes(false)
+      ? t('Loom could not store them again. Save or hand in whatever is still open.')
+      : t('Loom stored again what this tab had loaded. The rest may be gone.'),
+  });
+}
+
+/** Stored data that this version cannot read. It stays until the user removes it. */
+export interface UnreadableItem extends LocalItem {
+  readonly name: string;
+  readonly reason: string;
+}
+
+export const storageFullWords = (): string => t('The browser’s storage is full or blocked.');

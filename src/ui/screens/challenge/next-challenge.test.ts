@@ -1,0 +1,12 @@
+import { expect, test } from 'vitest';
+import { nextLink } from './next-challenge.ts';
+
+test.each([
+  ['stop-writes', 'Next challenge: Two leaders at once'],
+  ['keep-up', 'Next case'],
+  ['no-winner', 'Back to the course'],
+  ['scale-in', 'Next drill: Replace a dead store'],
+  ['lost-majority', 'Choose what to do next'],
+])('%s leads on with “%s”', (id, words) => {
+  expect(nextLink(id, 'scene').words).toBe(words);
+});

@@ -1,0 +1,157 @@
+// Computes the user's progress on each course item, and which item to continue with.
+
+import { t } from '../../../language/translate.ts';
+import { answerKeysOf } from '../../../lessons/answer-keys.ts';
+import {
+  chapterSceneId,
+  experimentProgressId,
+  puzzleProgressId,
+  ROAD,
+  type ItemPlace,
+} from '../../../lessons/road.ts';
+import type { RuleWork } from '../../state/library/rule-work.ts';
+import type { CourseProgress } from '../../state/library/progress.ts';
+import { minutesOf, sceneOf, STOPS } from './items.ts';
+
+export interface Achievements {
+  readonly progress: CourseProgress;
+  readonly rules: Readonly<Record<string, RuleWork>>;
+}
+
+export type ItemProgress =
+  | { readonly kind: 'open'; readonly tries: number }
+  /** `missed` is null if no run has answered every question. */
+  | { readonly kind: 'seen'; readonly missed: number | null }
+  | { readonly kind: 'correct' }
+  | { readonly kind: 'solved'; readonly actions: number | null };
+
+const OPEN: ItemProgress = { kind: 'open', tries: 0 };
+
+function progressOn(id: string, progress: CourseProgress): ItemProgress {
+  const missed = progress.missed?.[id] ?? null;
+  if (missed === 0) return { kind: 'correct' };
+  return progress.lessons[id]?.done === true ? { kind: 'seen', missed } : OPEN;
+}
+
+export function itemProgressOf(place: ItemPlace, { progress, rules }: Achievements): ItemProgress {
+  const { id, kind } = place;
+  if (kind === 'rule') {
+    const { solved = null, tries = 0 } = rules[id] ?? {};
+    return solved === null ? { kind: 'open', tries } : { kind: 'solved', actions: null };
+  }
+  if (kind === 'experiment') return progressOn(experimentProgressId(id), progress);
+  if (kind === 'puzzle')
+    return progress.lessons[puzzleProgressId(id)]?.done ? { kind: 'solved', actions: null } : OPEN;
+  const scene = sceneOf(place);
+  if (scene === null) return OPEN;
+  if (scene.challenge !== undefined) {
+    const actions = progress.challenges[id];
+    return actions === undefined ? OPEN : { kind: 'solved', actions };
+  }
+  const missed = progress.missed?.[id] ?? null;
+  // A case is a challenge that ends in a question.
+  if (missed === 0)
+    return kind === 'challenge' ? { kind: 'solved', actions: null } : { kind: 'correct' };
+  const { answered = [], done = false } = progress.lessons[id] ?? {};
+  // Earlier releases marked a lesson as done once all its questions at the time were answered, right or wrong.
+  const wasTicked = answerKeysOf(id).some((key) => key.every((each) => answered.includes(each.id)));
+  return done || wasTicked ? { kind: 'seen', missed } : OPEN;
+}
+
+export const stopsWith = (earned: Achievements, ...kinds: ItemProgress['kind'][]): ItemPlace[] =>
+  STOPS.filter((place) => kinds.includes(itemProgressOf(place, earned).kind));
+
+export type NextInCourse =
+  | { readonly kind: 'start' | 'continue' | 'retake'; readonly place: ItemPlace }
+  | { readonly kind: 'workbench' };
+
+/** Release 1.0.0 had these in an earlier chapter, so progress on them does not mean the user passed this chapter's opening. */
+const MOVED_TO_ISOLATION: ReadonlySet<string> = new Set(['versions-seek', 'txn-same-key']);
+
+/** An unseen stop is always pending. A chapter's opening or closing is not, once the user has skipped or passed it. */
+function isPending(place: ItemPlace, earned: Achievements): boolean {
+  const { stop, kind, chapter } = place;
+  if (stop !== null || chapter === null) return itemProgressOf(place, earned).kind === 'open';
+  const { lessons, missed } = earned.progress;
+  const isBegun = ({ id }: ItemPlace): boolean => id in lessons || missed?.[id] !== undefined;
+  const ahead = ROAD[ROAD.indexOf(place) + 1]?.chapter;
+  const isPassed = ROAD.some(
+    (each) => each.chapter === ahead && isBegun(each) && !MOVED_TO_ISOLATION.has(each.id),
+  );
+  if (isBegun(place) || isPassed) return false;
+  return kind === 'opening' || lessons[chapterSceneId(chapter, 'opening')]?.done === true;
+}
+
+export const nextOnRoad = (earned: Achievements): ItemPlace | null =>
+  ROAD.find((place) => isPending(place, earned)) ?? null;
+
+/** Suggests the next scene on the road, or else the first stop that is only seen, or else the workbench. */
+export function nextInCourse(earned: Achievements): NextInCourse {
+  const next = nextOnRoad(earned);
+  const isNew = ROAD.every((place) => itemProgressOf(place, earned).kind === 'open');
+  if (next !== null) return { kind: isNew ? 'start' : 'continue', place: next };
+  const seen = stopsWith(earned, 'seen');
+  const place = seen.find(({ id }) => earned.progress.missed?.[id] !== undefined) ?? seen[0];
+  return place === undefined ? { kind: 'workbench' } : { kind: 'retake', place };
+}
+
+/** The text above the title on the Continue button. */
+export function continueLabel(upNext: NextInCourse): string {
+  if (upNext.kind === 'workbench') return t('You answered every stop correctly');
+  const { stop, kind } = upNext.place;
+  if (kind === 'closing') return t('Continue: try to break TiKV');
+  if (stop === null)
+    return upNext.kind === 'start'
+      ? t('Start: break a simple design')
+      : t('Continue: break a simple design');
+  const minutes = minutesOf(upNext.place) ?? 0;
+  switch (upNext.kind) {
+    case 'start':
+      return t('Start with stop {stop} · {minutes} min', { stop, minutes });
+    case 'continue':
+      return t('Continue with stop {stop} · {minutes} min', { stop, minutes });
+    case 'retake':
+      return t('Retake stop {stop} · {minutes} min', { stop, minutes });
+  }
+}
+
+/** The note beside an item's title: its progress, or else its prerequisite or duration. */
+export function noteOf(place: ItemPlace, earned: Achievements): string {
+  const mark = itemProgressOf(place, earned);
+  switch (mark.kind) {
+    case 'correct':
+      return t('Answered correctly');
+    case 'solved':
+      return mark.actions === null
+        ? t('Solved')
+        : t('Solved in {count, plural, one {# action} other {# actions}}', { count: mark.actions });
+    case 'seen':
+      return mark.missed === null
+        ? t('Seen')
+        : t('Seen, {count, plural, one {one answer} other {# answers}} missed', {
+            count: mark.missed,
+          });
+    case 'open':
+      return openNote(place, mark.tries, earned);
+  }
+}
+
+/** A shorter note for the horizontal course map, where a stop has little space. */
+export function shortNoteOf(place: ItemPlace, earned: Achievements): string {
+  const mark = itemProgressOf(place, earned);
+  if (mark.kind === 'correct') return t('All correct');
+  return mark.kind === 'seen' && mark.missed !== null
+    ? t('Seen, {count} missed', { count: mark.missed })
+    : noteOf(place, earned);
+}
+
+function openNote(place: ItemPlace, tries: number, earned: Achievements): string {
+  if (tries > 0) return t('{tries, plural, one {# try} other {# tries}}', { tries });
+  if (place.kind === 'puzzle' && puzzleProgressId(place.id) in earned.progress.lessons)
+    return t('Not fixed yet');
+  const needed = STOPS.find(({ stop }) => stop === place.after);
+  if (needed !== undefined && itemProgressOf(needed, earned).kind === 'open')
+    return t('After stop {stop}', { stop: needed.stop ?? 0 });
+  const minutes = minutesOf(place);
+  return minutes === null ? '' : t('{minutes} min', { minutes });
+}

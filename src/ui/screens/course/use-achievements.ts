@@ -1,0 +1,10 @@
+// The course progress stored in this browser, kept in sync with other tabs.
+
+import { useRuleWork } from '../../state/library/rule-work.ts';
+import { useProgress } from '../../state/library/progress.ts';
+import type { Achievements } from './item-progress.ts';
+
+export const useAchievements = (): Achievements => ({
+  progress: useProgress(),
+  rules: useRuleWork(),
+});

@@ -1,7 +1,0 @@
-// The course progress stored in this browser, kept in sync with other tabs.
-
-import { useRuleWork } from '../../state/library/rule-work.ts';
-import { useProgress } from '../../state/library/progress.ts';
-import type { Earned } from './marks.ts';
-
-export const useEarned = (): Earned => ({ progress: useProgress(), rules: useRuleWork() });

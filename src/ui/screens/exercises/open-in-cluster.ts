@@ -1,0 +1,56 @@
+// Opens a student's rule, or the reproduction that refutes it, in a new cluster on the workbench.
+
+import type { Done } from '../../../browser/protocol/session-types.ts';
+import type { Exercise } from '../../../exercises/exercise.ts';
+import type { RuleReproduction } from '../../../exercises/verdict.ts';
+import { writeLink } from '../../../lab/recording/moment-link.ts';
+import { t } from '../../../language/translate.ts';
+import { askWhy } from '../../actions/open-why.ts';
+import { chooseScreen } from '../../actions/cluster-screen.ts';
+import { returnOffer, type ReturnOffer } from '../../actions/return-offer.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { showNotice } from '../../platform/notices.ts';
+import { setViewer, showStatus } from '../../state/selection/viewer-store.ts';
+import { closeSheet, showSide } from '../../state/selection/panels.ts';
+import { asActor } from '../../state/lesson/staged-commands.ts';
+
+const PLAN = { stores: 3, clients: 2, seed: 3, settings: {} };
+
+/** Switches from the exercise to the cluster, or reports why that failed. */
+function enter(done: Done, { warning }: ReturnOffer): boolean {
+  if (!done.ok) {
+    showNotice({ topic: 'lesson', text: done.reason });
+    return false;
+  }
+  chooseScreen('bench');
+  setViewer({ selection: null, region: null });
+  closeSheet();
+  if (warning !== null) showNotice(warning);
+  else showStatus('rule', t('This is a new cluster. Yours is under All clusters.'));
+  return true;
+}
+
+export async function runLive({ session }: Live, { rule }: Exercise, text: string): Promise<void> {
+  const back = await returnOffer(session);
+  const made = await session.clusters.create({ name: t('Your rule'), ...PLAN });
+  if (!enter(made.ok ? await session.give({ type: 'write-rule', rule, text }) : made, back)) return;
+  showSide('rules');
+  session.play();
+}
+
+/** Opens the reproduction at its end, with the reasons for the rule's wrong answer. */
+export async function explainReproduction(
+  live: Live,
+  { recording, hash, decision }: RuleReproduction,
+): Promise<void> {
+  const link = writeLink({ recording, hash, build: __BUILD_ID__ });
+  const { session } = live;
+  const back = await returnOffer(session);
+  const opened = link.ok
+    ? await asActor(session, 'referee', () => session.openLink(link.fragment))
+    : link;
+  if (!enter(opened, back) || decision === null) return;
+  // The page is sure to have all its records only after this cluster has answered a request.
+  await live.session.run('hash');
+  askWhy(live, { type: 'event', key: `${decision.seq}` });
+}

@@ -1,0 +1,69 @@
+// Renders a chart's marks as SVG in the page's theme, sized to the available space.
+
+import { createElement, memo, type ComponentProps, type ReactNode } from 'react';
+import {
+  attributesOf,
+  type Drawing,
+  type ChartMark,
+  type Paint,
+  type ChartSize,
+  type ChartPoint,
+} from '../../../../experiments/chart/marks.ts';
+import { typeScale, useSize } from '../../../components/use-size.ts';
+
+const colorOf = (paint: Paint): string => `var(--${paint})`;
+
+export const Marks = memo(({ marks }: { readonly marks: readonly ChartMark[] }): ReactNode =>
+  marks.map((mark, key) =>
+    createElement(
+      mark.kind,
+      { key, ...attributesOf(mark, colorOf) },
+      mark.kind === 'text' ? mark.text : undefined,
+    ),
+  ),
+);
+
+interface ChartSvgProps extends ComponentProps<'svg'> {
+  readonly drawing: Drawing;
+}
+
+/** The children are drawn over the marks. */
+export function ChartSvg({ drawing, children, ...rest }: ChartSvgProps): ReactNode {
+  return (
+    <svg className="plot-drawing" viewBox={`0 0 ${drawing.width} ${drawing.height}`} {...rest}>
+      <g aria-hidden="true">
+        <Marks marks={drawing.marks} />
+      </g>
+      {children}
+    </svg>
+  );
+}
+
+/** While the layout changes, the space can briefly be too narrow for any chart. */
+const WIDTH_MIN = 160;
+
+/** The size is in the drawing's units, which are larger than pixels on a projector. */
+export function ChartViewport({
+  children,
+}: {
+  readonly children: (size: ChartSize) => ReactNode;
+}): ReactNode {
+  const [ref, size] = useSize<HTMLDivElement>();
+  return (
+    <div className="plot-room" ref={ref}>
+      {size !== null &&
+        size.width >= WIDTH_MIN &&
+        children({ width: size.width / typeScale(), height: size.height / typeScale() })}
+    </div>
+  );
+}
+
+/** The pointer's position within the drawing that handles the event. */
+export function pointerPosition(event: {
+  readonly clientX: number;
+  readonly clientY: number;
+  readonly currentTarget: Element;
+}): ChartPoint {
+  const { left, top } = event.currentTarget.getBoundingClientRect();
+  return { x: (event.clientX - left) / typeScale(), y: (event.clientY - top) / typeScale() };
+}

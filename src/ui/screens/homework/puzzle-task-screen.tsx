@@ -1,0 +1,52 @@
+// Shows a puzzle as a task of the open assignment. Each half is saved to the worksheet as soon as it is solved.
+
+import { useEffect, useState, type ReactNode } from 'react';
+import { keyOf } from '../../../grading/assignment.ts';
+import type { PuzzleTask } from '../../../grading/puzzle-task.ts';
+import { NO_ANSWER, type PuzzleAnswer } from '../../../puzzles/puzzle.ts';
+import { listOf, useLinkAfterTask } from '../../actions/lesson/exit-links.ts';
+import { useNavigation } from '../../navigation/navigate.ts';
+import type { RouteTo } from '../../navigation/route.ts';
+import { PuzzleScreen } from '../puzzle/puzzle-screen.tsx';
+import { useHomework, useTask } from './homework-store.ts';
+import { savePuzzleAnswer, recheckPuzzle } from './puzzle-progress.ts';
+
+export function PuzzleTaskScreen({
+  body,
+  task: key,
+}: Pick<RouteTo<'task'>, 'body' | 'task'>): ReactNode {
+  const task = useTask(body, key);
+  const visit = useNavigation((navigation) => navigation.visit);
+  return task?.kind === 'puzzle' && <OpenPuzzleTask key={visit} task={task} />;
+}
+
+function OpenPuzzleTask({ task }: { readonly task: PuzzleTask }): ReactNode {
+  const answer = useSolvedHalves(task);
+  const onward = useLinkAfterTask();
+  const owner = useHomework(({ sheet }) =>
+    JSON.stringify([sheet?.work.assignment, sheet?.work.revision, sheet?.work.by]),
+  );
+  if (onward === null) return null;
+  return (
+    <PuzzleScreen
+      puzzle={task.puzzle}
+      answer={answer}
+      owner={owner}
+      onAnswer={(newer) => savePuzzleAnswer(task, newer)}
+      back={listOf(null, { screen: 'task' })}
+      onward={onward}
+    />
+  );
+}
+
+/** The saved halves count as solved until a recheck shows otherwise. */
+function useSolvedHalves(task: PuzzleTask): PuzzleAnswer {
+  const saved = useHomework(({ sheet }) => sheet?.work.tasks[keyOf(task)]);
+  const [checked, setChecked] = useState<{ work: unknown; solved: PuzzleAnswer | null }>();
+  useEffect(
+    () => void recheckPuzzle(task).then((solved) => setChecked({ work: saved, solved })),
+    [task, saved],
+  );
+  if (saved?.kind !== 'puzzle') return NO_ANSWER;
+  return (checked?.work === saved ? checked.solved : null) ?? saved;
+}

@@ -1,0 +1,78 @@
+// The buttons at the bottom of a lesson: Back, Next (or the step's action), and Speed up. Each has a fixed position, so a
+// late click never hits a different button.
+
+import { useEffect, useRef } from 'react';
+import { t } from '../../../language/translate.ts';
+import { BigButton } from '../../components/big-button.tsx';
+import { Button } from '../../components/button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { nextStep, previousStep, takeAction } from '../../actions/lesson/scene-player.ts';
+import type { SceneState } from '../../state/lesson/scene-store.ts';
+import { actionAwaited } from '../../state/lesson/step-action.ts';
+import { LessonEnd } from './lesson-end.tsx';
+
+function footerWords(state: SceneState): string {
+  const { scene, steps, asking, phase, touched } = state;
+  if (touched) return t('This lesson has a cluster of its own. Yours is safe.');
+  if (actionAwaited(state) !== null) return t('Your turn. Time waits for you.');
+  if (asking) return t('Time is paused until you answer.');
+  if (phase === 'running') return t('Time is running.');
+  return steps.length === scene?.script.length ? '' : t('Time is paused while you read.');
+}
+
+/** Set `isQuiet` when the text above or the picture already has a primary button. */
+export function LessonButtons({ state, isQuiet }: { state: SceneState; isQuiet: boolean }) {
+  const { scene, steps, phase, hastens, asking, predicted, touched, failure, world } = state;
+  const nextButton = useRef<HTMLButtonElement>(null);
+  // Move the focus, because the option that had it is now disabled.
+  useEffect(() => void (predicted && nextButton.current?.focus()), [predicted]);
+  if (scene === null) return null;
+  const words = <p className="lesson-foot">{footerWords(state)}</p>;
+  if ((asking && !predicted) || touched || failure !== null || world !== null) return words;
+  const isRunning = phase === 'running' || hastens;
+  const isBusy = isRunning || phase === 'coming';
+  const isQuestionNext = (scene.script[steps.length]?.ask ?? null) !== null;
+  const action = actionAwaited(state);
+  // Untranslated: These are class names.
+  const look = isQuiet && !predicted ? 'big-button' : 'big-button big-primary';
+  return (
+    <div className="lesson-turns lesson-stays">
+      {words}
+      {isRunning && (
+        <Button look="link" className="lesson-hurry scene-next" onClick={nextStep}>
+          {t('Speed up')}
+        </Button>
+      )}
+      <BigButton
+        icon="left"
+        className="lesson-back"
+        aria-label={t('Back (context: one step)')}
+        disabled={
+          steps.length < 2 || phase === 'coming' || ((isRunning || predicted) && isQuestionNext)
+        }
+        onClick={previousStep}
+      >
+        {t('Back (context: one step)')}
+      </BigButton>
+      {steps.length === scene.script.length && !isRunning ? (
+        <LessonEnd id={scene.id} look={look} />
+      ) : (
+        // Never use `disabled` here, because the button would lose focus at every step.
+        <button
+          type="button"
+          ref={nextButton}
+          className={isBusy ? 'big-button' : `${look} scene-next ${action ? 'step-action' : ''}`}
+          aria-keyshortcuts="PageDown"
+          aria-disabled={isBusy}
+          onClick={isBusy ? undefined : action ? takeAction : nextStep}
+        >
+          {action && <Icon name={action.icon} size={22} />}
+          <strong>
+            {action?.label ?? (isQuestionNext && !isBusy ? t('Next question') : t('Next'))}
+          </strong>
+          {!action && <Icon name="right" />}
+        </button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,44 @@
+// Renders the picture of a lesson or challenge, with its marks (highlights) and a slot for its verdict.
+
+import type { ReactNode } from 'react';
+import { lazily } from '../../components/lazy-component.ts';
+import { Loading } from '../../components/loading.tsx';
+import { CurveStrip } from '../../panels/timeline/curve-strip.tsx';
+import { useHasCurves } from '../../panels/timeline/use-curves.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
+import { SceneMarks } from '../../views/highlights/scene-marks.tsx';
+import { BothDesigns, useEndedClosing } from '../designs/use-closing.ts';
+import { WithVerdict } from './with-verdict.tsx';
+
+const ProgramStage = lazily(() => import('../../views/calls/program-stage.tsx'), 'ProgramStage');
+// Untranslated: This is the name of an export.
+const Stage = lazily(() => import('../../views/stage.tsx'), 'Stage');
+
+export const ProgramPicture = ({ parts }: { readonly parts: ReactNode }): ReactNode => (
+  <>
+    <SceneMarks />
+    <WithVerdict>
+      <ProgramStage parts={parts} />
+    </WithVerdict>
+  </>
+);
+
+export function ScenePicture({ phone }: { readonly phone: boolean }): ReactNode {
+  const hasCurves = useHasCurves();
+  const hasTimeline = useViewer(({ timelineOpen }) => timelineOpen);
+  const hasEvents = useViewer(({ panelOpen }) => panelOpen);
+  const closing = useEndedClosing();
+  // The timeline and events describe the closing lesson's own cluster, so the comparison is hidden while they are open.
+  if (closing !== null && !hasTimeline && !hasEvents)
+    return (
+      <Loading>
+        <BothDesigns closing={closing} />
+      </Loading>
+    );
+  return (
+    <WithVerdict>
+      <Stage phone={phone} />
+      {hasCurves && !hasTimeline && <CurveStrip phone={phone} />}
+    </WithVerdict>
+  );
+}

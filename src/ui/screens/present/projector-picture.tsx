@@ -1,0 +1,122 @@
+// Draws the cluster for a projector, at the largest size that needs no scrolling.
+
+import { useMemo, type ReactNode } from 'react';
+import type { Bytes } from '../../../base/bytes.ts';
+import { overviewOf } from '../../../projections/pictures/cluster/overview.ts';
+import { overviewOn } from '../../../projections/pictures/cluster/topics/topic.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { CLUSTER_WORDS, CORNER_WORDS, unitOf } from '../../actions/lesson/present-layout.ts';
+import { type Size } from '../../components/use-size.ts';
+import type { Box } from '../../drawing/geometry.ts';
+import { CurveStrip } from '../../panels/timeline/curve-strip.tsx';
+import { useHasCurves } from '../../panels/timeline/use-curves.ts';
+import { useModel, usePacedModel } from '../../state/cluster/live.ts';
+import { useManyRegions, useView } from '../../state/view/use-view.ts';
+import { useRegionShown } from '../../state/view/regions-shown.ts';
+import { ClusterPicture } from '../../views/cluster/cluster-picture.tsx';
+import type { PictureOptions } from '../../views/cluster/picture-options.ts';
+import { Totals } from '../../views/cluster/account-totals.tsx';
+import { useLessonOptions } from '../../views/cluster/use-lesson-options.ts';
+import { useTopicOptions } from '../../views/cluster/use-topic-options.ts';
+import { placeOnProjector } from './projector-scale.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { useTraffic } from '../../views/cluster/use-traffic.ts';
+import { visibleNodesOf } from '../../../projections/pictures/cluster/visible-nodes.ts';
+
+interface Props {
+  readonly wall: Size;
+  readonly accounts: readonly Bytes[];
+  /** Whether the text is short enough to fit in a corner. */
+  readonly isBrief: boolean;
+  /** Draws the text in the box that the picture leaves free. */
+  readonly children: (box: Box) => ReactNode;
+}
+
+const CURVES = { height: 140, scale: 1.5 };
+
+export function ProjectorPicture({ wall, accounts, isBrief, children }: Props): ReactNode {
+  const unit = unitOf(wall);
+  const footerHeight = useHasCurves() ? CURVES.height : 0;
+  const hasMany = useManyRegions();
+  const isWhole = useView() === 'weave' || hasMany;
+  const shown = useRegionShown();
+  const keys = useMemo(() => accounts.map((key) => boundOf('txn', key)), [accounts]);
+  const pointed = useScene((scene) => scene.pointed);
+  const own: PictureOptions = {
+    region: isWhole ? null : shown,
+    cast: useModel(visibleNodesOf),
+    detail: hasMany ? 'usual' : 'plain',
+    keys,
+    canSteer: true,
+    favorsLeaders: keys.length > 0,
+    ...useLessonOptions(),
+    ...useTopicOptions(),
+  };
+  const options = withPointed(own, pointed);
+  const { region, cast } = options;
+  const traffic = useTraffic(options);
+  const { topic } = traffic ?? options;
+  // In a small cluster, recompute the scale in step with the animation. The first Region split adds a row to the
+  // picture, and if the scale shrank any later, a key would briefly disappear for lack of room.
+  const { box, scale, isAcross } = usePacedModel(
+    hasMany || traffic !== null,
+    (world, now) =>
+      placeOnProjector(
+        overviewOn(topic, world, overviewOf(world, now, region, cast)),
+        options,
+        { ...wall, foot: footerHeight },
+        { isBrief, traffic },
+      ),
+    [
+      region,
+      cast,
+      topic,
+      options.detail,
+      options.keys,
+      options.canSteer,
+      wall,
+      footerHeight,
+      isBrief,
+    ],
+  );
+  const { x, y, width, height } = box;
+  const style = {
+    left: x * unit,
+    top: y * unit,
+    width: width * unit,
+    height: height * unit,
+    '--type': scale * unit,
+  };
+  return (
+    <>
+      {children(isAcross ? CORNER_WORDS : CLUSTER_WORDS)}
+      <div className="present-picture" style={style}>
+        <ClusterPicture
+          {...options}
+          width={width / scale}
+          height={height / scale}
+          placing={{ left: x, scale }}
+        />
+      </div>
+      {footerHeight > 0 && (
+        <div className="present-curves" style={{ height: footerHeight * unit }}>
+          <CurveStrip phone={false} scale={CURVES.scale * unit} />
+        </div>
+      )}
+      {footerHeight === 0 && topic === undefined && accounts.length > 0 && (
+        <div className="present-state" data-across={isAcross || undefined}>
+          <Totals keys={accounts} />
+        </div>
+      )}
+    </>
+  );
+}
+
+/** Returns the options with the clients or PD added to the picture, if a demo is highlighting one of them. */
+function withPointed(options: PictureOptions, pointed: readonly string[]): PictureOptions {
+  const pointsAt = (kind: string): boolean => pointed.some((ref) => ref.startsWith(kind));
+  if (pointsAt('pd')) return { ...options, cast: 'all' };
+  return pointsAt('client') && options.cast === 'stores'
+    ? { ...options, cast: 'clients' }
+    : options;
+}

@@ -1,0 +1,106 @@
+// Computes the position and scale of the cluster picture in presentation mode. All sizes are in slide units.
+
+import { favoringLeaders } from '../../../projections/pictures/cluster/emphasis.ts';
+import type { Overview } from '../../../projections/pictures/cluster/overview.ts';
+import { rowAt } from '../../../projections/pictures/cluster/rows.ts';
+import { MIN_FONT_SIZE, unitOf } from '../../actions/lesson/present-layout.ts';
+import type { Size } from '../../components/use-size.ts';
+import type { Box } from '../../drawing/geometry.ts';
+import { planColumns, rowsThatFit } from '../../views/cluster/layout/columns-layout.ts';
+import { planRing } from '../../views/cluster/layout/ring-layout.ts';
+import type { PictureOptions } from '../../views/cluster/picture-options.ts';
+import type { TrafficParts } from '../../views/cluster/use-traffic.ts';
+
+const BASE_FONT_SIZE = 14;
+/** There are only a few font sizes, so that the picture rarely rescales. The larger ones need a minimum card width. */
+const SIZES = [
+  { type: MIN_FONT_SIZE, card: 150 },
+  { type: 23, card: 150 },
+  { type: 20, card: 0 },
+  { type: 17, card: 0 },
+];
+
+const BESIDE_WORDS = { x: 428, width: 844 };
+const ACROSS = { x: 8, width: 1264 };
+
+export interface ProjectorPlacement {
+  readonly box: Box;
+  readonly scale: number;
+  /** Whether the picture spans the slide, with the text in its empty corner. */
+  readonly isAcross: boolean;
+}
+
+export function placeOnProjector(
+  usual: Overview,
+  options: PictureOptions,
+  wall: Size & { readonly foot?: number },
+  { isBrief, traffic }: { readonly isBrief: boolean; readonly traffic: TrafficParts | null },
+): ProjectorPlacement {
+  const overview = options.favorsLeaders ? favoringLeaders(usual) : usual;
+  const unit = unitOf(wall);
+  const height = wall.height / unit - 44 - (wall.foot ?? 0);
+  const ring = options.cast === 'stores' ? planRing(overview, { ...ACROSS, height }) : null;
+  const isAcross = isBrief && options.detail === 'plain' && ring?.stores.length === 3 && !ring.tear;
+  const { x, width } = isAcross ? ACROSS : BESIDE_WORDS;
+  const box = { x: x + (wall.width / unit - 1280) / 2, y: 12, width, height };
+  return { box, scale: scaleIn(box, overview, options, traffic), isAcross };
+}
+
+/** The curves take up some of the height, so the traffic view never gets the largest font. */
+const TRAFFIC_FONT_SIZES = [23, 20, 17];
+
+/** The largest scale at which the picture fits into a box on the slide. */
+export const scaleIn = (
+  box: Size,
+  overview: Overview,
+  options: PictureOptions,
+  traffic: TrafficParts | null,
+): number =>
+  traffic ? trafficScale(traffic, overview, options, box) : scaleOf(overview, options, box);
+
+/** The scale must leave room for each row's rates and each card's role. */
+function trafficScale(
+  traffic: TrafficParts,
+  overview: Overview,
+  { canSteer }: PictureOptions,
+  wall: Size,
+): number {
+  const fits = (scale: number): boolean => {
+    const room = { width: wall.width / scale, height: wall.height / scale, canSteer };
+    const { gutter, card } = traffic.planTraffic(overview, room, [], []);
+    // A single Region without controls can use the narrow layout, which has no gutter.
+    const isWideEnough = gutter > 0 || (overview.rows.length === 1 && !canSteer);
+    return isWideEnough && card.width >= 100 && traffic.rowsThatFit(overview, room, 0) > 0;
+  };
+  return TRAFFIC_FONT_SIZES.map((type) => type / BASE_FONT_SIZE).find(fits) ?? 1;
+}
+
+/** A projected slide cannot be scrolled, so a crowded picture gets a smaller font instead. */
+function scaleOf(
+  overview: Overview,
+  { detail = 'usual', keys = [], favorsLeaders }: PictureOptions,
+  wall: Size,
+): number {
+  const { rows } = overview;
+  // A split needs two open rows, and every account needs its own.
+  const needed = Math.max(
+    Math.min(2, rows.length),
+    new Set(keys.map((key) => rowAt(rows, key))).size,
+  );
+  for (const { type, card } of SIZES) {
+    const scale = type / BASE_FONT_SIZE;
+    const room = { width: wall.width / scale, height: wall.height / scale, detail };
+    const open = rows.slice(0, rowsThatFit(overview, room)).map(({ startKey }) => startKey);
+    const plan = planRing(overview, room) ?? planColumns(overview, room, rows, open);
+    const fits = plan.width <= room.width && plan.height <= room.height;
+    // The card needs room for its keys to show a Region filling up.
+    const isHigh = overview.topic !== 'sizes' || plan.card.height * rows.length >= 220;
+    // A leader's tile needs three lines for its value and a transaction's changes to it.
+    const isCramped = favorsLeaders === true && card > 0 && plan.card.height < 124;
+    // A lesson about locks needs cards tall enough to show the lock details.
+    if (overview.topic === 'locks' && plan.card.height < 96) continue;
+    if (fits && isHigh && !isCramped && open.length >= needed && plan.card.width >= card)
+      return scale;
+  }
+  return 1;
+}

@@ -1,0 +1,124 @@
+// Presents a schedule on a projector or in an embed. It reveals the results one step at a time, then the verdict, and
+// finally the squares (other runs).
+
+import { useEffect, useState, type ComponentType, type ReactNode } from 'react';
+import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
+import { t } from '../../../language/translate.ts';
+import type { RunPicture } from '../../../schedules/pictures/run-picture.ts';
+import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
+import type { DeckDirection } from '../../actions/lesson/deck-turns.ts';
+import { showSchedule, type ScheduleRoute } from '../../actions/schedule-address.ts';
+import { useScreenKind, useSize } from '../../components/use-size.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { ROW_GAP } from '../../views/steps/steps-layout.ts';
+import { ModeButtons, scheduleTitle } from './schedule-bars.tsx';
+import { ScheduleTableView } from '../../views/schedule/schedule-table-view.tsx';
+import { Headline, placeholderWords } from './schedule-words.tsx';
+import { Squares } from './squares.tsx';
+import { useNewest } from '../../views/schedule/use-newest.ts';
+import { useOpenSchedule } from './use-open-schedule.ts';
+import { hasSteps, useScheduleRun } from '../../views/schedule/use-schedule-run.ts';
+import { LAST_STEP, stepScheduleSlide, useSlideSteps } from './slide-steps.ts';
+
+/** The slide is laid out at this size or larger, and then scaled to its real size. */
+const MIN_LAYOUT_SIZE = { width: 1120, height: 620 };
+/** The minimum scale of an embed, whose reader can scroll instead. */
+const EMBED_SCALE_MIN = 0.8;
+
+const drawFrames = (plan: RunPlan): Promise<RunPicture[]> =>
+  experimentThreads().work('scheduleFrames', plan);
+
+/** Keeps an embed's newest row in view, or its squares if the whole embed scrolls. Returns a cleanup function. */
+function followNewest(wall: HTMLElement, step: number): () => void {
+  const table = wall.querySelector<HTMLElement>('.steps-view');
+  // `scrollIntoView` would scroll the surrounding article too.
+  const observer = new ResizeObserver(() => {
+    if (table === null || wall.querySelector('[data-dragging]') !== null) return;
+    const main = wall.querySelector('.schedule-main:has([data-list])');
+    main?.scrollTo({ top: step === LAST_STEP ? main.scrollHeight : 0 });
+    const row = [...table.querySelectorAll('.step-row:not([data-type="planned"])')].at(-1);
+    const { bottom, height } = table.getBoundingClientRect();
+    const below = (row?.getBoundingClientRect().bottom ?? 0) + ROW_GAP - bottom;
+    table.scrollTop = row ? table.scrollTop + (below * table.offsetHeight) / height : 0;
+  });
+  if (table !== null) observer.observe(table);
+  return () => observer.disconnect();
+}
+
+interface Props {
+  readonly route: ScheduleRoute;
+  /** `turn` moves one step, and returns false if there is no step in that direction. */
+  readonly Controls: ComponentType<{ readonly turn: (way: DeckDirection) => boolean }>;
+  /** Set for an embed. It starts at step `first`, and has room for columns only if it is wide. */
+  readonly embed?: { readonly first: number; readonly isWide: boolean };
+}
+
+export function ScheduleSlideView({ route, Controls, embed }: Props): ReactNode {
+  const open = useOpenSchedule(route);
+  const run = useScheduleRun(open.plan, route.crashes, !embed || route.step === LAST_STEP);
+  const drawn = useNewest(hasSteps(open.plan) ? open.plan : null, drawFrames);
+  const frames = drawn?.answer ?? [];
+  const verdictAt = frames.length - 1;
+  const [first] = useState(embed?.first ?? route.step ?? 0);
+  useSlideSteps(frames.length, hasSteps(open.plan) && drawn === null, first);
+  const step = route.step ?? 0;
+  const hasSquares = step === LAST_STEP && frames.length > 0;
+  const isOver = step >= verdictAt;
+  // Once the run is over, the picture also reflects folded rows and the selected crash.
+  const picture =
+    (isOver && run.shown?.ask.plan === drawn?.ask && run.shown?.answer) ||
+    frames[Math.min(step, verdictAt)];
+  // A demo may put its captions here.
+  const caption = useScene(({ headline }) => headline);
+  const words = picture?.words ?? placeholderWords(open, drawn);
+  const [ref, size] = useSize<HTMLDivElement>();
+  const follows = embed !== undefined && frames.length > 0;
+  useEffect(
+    () => (follows && ref.current ? followNewest(ref.current, step) : undefined),
+    [follows, step, ref],
+  );
+  const { phone } = useScreenKind();
+  const fit =
+    size?.width && !phone
+      ? Math.min(size.width / MIN_LAYOUT_SIZE.width, size.height / MIN_LAYOUT_SIZE.height)
+      : 1;
+  const scale = embed ? Math.max(EMBED_SCALE_MIN, fit) : fit;
+  const box = size && { width: size.width / scale, height: size.height / scale, scale: `${scale}` };
+  const Wall = embed ? 'div' : 'main';
+  const controls = <Controls turn={stepScheduleSlide} />;
+  return (
+    <>
+      <Wall ref={ref} className="present schedule-wall">
+        <div className="schedule-main" style={box ?? undefined}>
+          <div className="schedule-words">
+            <Headline
+              open={open}
+              words={caption === null ? words : { what: caption, then: null }}
+              picture={picture}
+            />
+            {picture && !isOver && (
+              <p className="schedule-story">
+                {t('Step {step} of {steps}', { step, steps: verdictAt - 1 })}
+              </p>
+            )}
+          </div>
+          <div className="schedule-head">
+            <h2 className="schedule-title">{scheduleTitle(open)}</h2>
+            <ModeButtons mode={open.plan.mode} />
+          </div>
+          <ScheduleTableView
+            schedule={(drawn?.ask ?? open.plan).schedule}
+            table={picture?.table}
+            roles={open.example?.roles()}
+            {...(embed ? { isWide: embed.isWide } : { fits: frames.map(({ table }) => table) })}
+            onFold={isOver ? run.onFold : undefined}
+            onEdit={picture && (!isOver || picture.outcome) ? showSchedule : undefined}
+          />
+          {hasSquares && <Squares run={run} route={route} isWide={embed?.isWide} />}
+        </div>
+        {!embed && controls}
+      </Wall>
+      {embed && controls}
+    </>
+  );
+}

@@ -1,0 +1,178 @@
+// Lists the teacher's custom lessons, exercises and puzzles, which are stored in this browser.
+
+import { useEffect, useState } from 'react';
+import { paragraph, t } from '../../../language/translate.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { sceneTitle } from '../../../scenes/scene-words.ts';
+import { Button } from '../../components/button.tsx';
+import { useScreenKind } from '../../components/use-size.ts';
+import { Ticked } from '../../components/ticked.tsx';
+import { navigate } from '../../navigation/navigate.ts';
+import {
+  exerciseAddress,
+  removeExercise,
+  useCustomExercises,
+} from '../../state/library/custom-exercises.ts';
+import { copy } from '../../platform/copy.ts';
+import { removeScene, useCustomScenes } from '../../state/library/custom-scenes.ts';
+import { saveScene, sceneText } from '../../actions/lesson/scene-file.ts';
+import { openScene } from '../../actions/lesson/scene-player.ts';
+import { sceneAddress } from '../../actions/lesson/scene-address.ts';
+import { checkPersistence, usePersistence } from '../../platform/persistence.ts';
+import { showLessonLink } from '../../actions/lesson/share.ts';
+import { RowGroup } from '../course/row-group.tsx';
+import { openEditor } from '../../state/library/editor-store.ts';
+import { CustomPuzzleRows } from './custom-puzzle-rows.tsx';
+import { SaveForClass } from './save-for-class-button.tsx';
+import {
+  DraftRows,
+  RowTitle,
+  removedWords,
+  RowButtons,
+  UnreadableRows,
+  type ShowFeedback,
+} from './draft-rows.tsx';
+import { canStore, storageFullWords } from '../../platform/web-storage.ts';
+
+export interface FeedbackMessage {
+  readonly words: string;
+  readonly undo: (() => void) | undefined;
+}
+
+interface Props {
+  readonly said: FeedbackMessage | null;
+  readonly say: ShowFeedback;
+  readonly forget: () => void;
+}
+
+export function CustomLessons({ said, say, forget }: Props) {
+  const { scenes, unstored } = useCustomScenes();
+  const { phone } = useScreenKind();
+  const { granted } = usePersistence();
+  useEffect(checkPersistence, []);
+  const [isStoring] = useState(canStore);
+  const kept = [
+    t('Your lessons, progress and clusters are stored only in this browser.'),
+    granted
+      ? t('It has agreed to keep them until you clear this site’s data.')
+      : t(
+          'It may delete them when space runs low, and Safari does after seven days without a visit. Save what matters as a file.',
+        ),
+  ];
+  const lost = [
+    storageFullWords(),
+    t(
+      'New lessons and progress last only until you close or reload this tab. Save what matters as a file.',
+    ),
+  ];
+  const about = paragraph(isStoring ? kept : lost);
+  return (
+    <div className="road-sheet own-lessons">
+      <RowGroup icon="book" title={t('Your own lessons')} about={about} footer={<SaveForClass />}>
+        {said !== null && <FeedbackRow key={said.words} said={said} forget={forget} />}
+        {scenes.map((scene) => (
+          <CustomLessonRow
+            key={scene.id}
+            scene={scene}
+            stored={!unstored.includes(scene)}
+            say={say}
+          />
+        ))}
+        <CustomExerciseRows />
+        <CustomPuzzleRows />
+        <DraftRows edit={phone ? null : openEditor} say={say} />
+        <UnreadableRows say={say} />
+        <li className="own-none">{t('You have none yet.')}</li>
+      </RowGroup>
+    </div>
+  );
+}
+
+/** On a phone, the row that triggered the message may be a full screen away from it. */
+const reveal = (row: HTMLElement | null): void => row?.scrollIntoView({ block: 'nearest' });
+
+function FeedbackRow({
+  said: { words, undo },
+  forget,
+}: {
+  said: FeedbackMessage;
+  forget: () => void;
+}) {
+  const takeBack = (): void => {
+    undo?.();
+    forget();
+  };
+  return (
+    <li ref={reveal} className="own-said">
+      <p role="status">
+        <Ticked>{words}</Ticked>
+      </p>
+      {undo !== undefined && (
+        <Button look="small" icon="undo" onClick={takeBack}>
+          {t('Undo')}
+        </Button>
+      )}
+    </li>
+  );
+}
+
+interface CustomLessonProps {
+  readonly scene: Scene;
+  readonly stored: boolean;
+  readonly say: ShowFeedback;
+}
+
+function CustomLessonRow({ scene, stored, say }: CustomLessonProps) {
+  const { id } = scene;
+  const title = sceneTitle(scene);
+  const copyLink = () => {
+    const made = sceneAddress(scene, {});
+    return made.ok ? showLessonLink(scene, made.address) : say(made.reason);
+  };
+  const edit = async () => openEditor(await sceneText(scene));
+  return (
+    <li>
+      <RowTitle
+        icon={scene.challenge === null ? 'book' : 'target'}
+        title={title}
+        open={() => openScene(scene)}
+      />
+      {!stored && <span className="link-warning">{t('Not stored')}</span>}
+      <Button
+        look="bare"
+        icon="console"
+        hint={t('Edit {title}', { title })}
+        onClick={() => void edit()}
+      />
+      <RowButtons
+        title={title}
+        copyLink={copyLink}
+        save={() => saveScene(scene)}
+        remove={() => say(removedWords(title), removeScene(id))}
+      />
+    </li>
+  );
+}
+
+function CustomExerciseRows() {
+  return useCustomExercises().map((own) => {
+    const { name, title } = own.exercise;
+    const copyLink = () =>
+      copy({
+        text: exerciseAddress(own.exercise, ''),
+        title: t('Link to this exercise'),
+        link: {},
+      });
+    return (
+      <li key={name}>
+        <RowTitle icon="console" title={title} open={() => navigate({ screen: 'rule', name })} />
+        <span className="road-item-note">{t('Write the rule')}</span>
+        <RowButtons
+          title={title}
+          copyLink={() => void copyLink()}
+          remove={() => removeExercise(own)}
+        />
+      </li>
+    );
+  });
+}

@@ -1,0 +1,151 @@
+// Rows of "Your own lessons" that cannot be played: drafts, and data that this version cannot read.
+
+import { t } from '../../../language/translate.ts';
+import { Button } from '../../components/button.tsx';
+import { Icon, type IconName } from '../../components/icon.tsx';
+import { sentence } from '../../components/sentence.tsx';
+import { assignments } from '../../state/library/joined-assignments.ts';
+import { storedRules } from '../../state/library/rule-work.ts';
+import { storedExercises } from '../../state/library/custom-exercises.ts';
+import { storedPuzzles } from '../../state/library/custom-puzzles.ts';
+import { storedScenes } from '../../state/library/stored-scenes.ts';
+import type { Collection } from '../../platform/stored-collection.ts';
+import { download } from '../../actions/report-and-save.ts';
+import { removeUnreadableProgress, useUnreadableProgress } from '../../state/library/progress.ts';
+import type { LocalItem, UnreadableItem } from '../../platform/web-storage.ts';
+import { drafts, removeDraft } from '../../state/library/editor-store.ts';
+
+export type ShowFeedback = (words: string, undo?: () => void) => void;
+
+interface RowTitleProps {
+  readonly icon: IconName;
+  readonly title: string;
+  readonly open: () => void;
+}
+
+export const RowTitle = ({ icon, title, open }: RowTitleProps) => (
+  <button type="button" className="road-item" onClick={open}>
+    <Icon name={icon} />
+    <span>{title}</span>
+  </button>
+);
+
+interface RowButtonsProps {
+  readonly title: string;
+  readonly copyLink?: () => void;
+  readonly save?: () => void;
+  readonly remove: () => void;
+}
+
+export const RowButtons = ({ title, copyLink, save, remove }: RowButtonsProps) => (
+  <>
+    {copyLink && (
+      <Button
+        look="bare"
+        icon="link"
+        hint={t('Copy a link to {title}', { title })}
+        onClick={copyLink}
+      />
+    )}
+    {save && (
+      <Button
+        look="bare"
+        icon="download"
+        hint={t('Save {name} as a file', { name: title })}
+        onClick={save}
+      />
+    )}
+    <Button look="bare" icon="trash" hint={t('Remove {title}', { title })} onClick={remove} />
+  </>
+);
+
+export const removedWords = (name: string): string => t('Removed {name}.', { name });
+
+/** `edit` is null where the screen has no room for the editor. */
+export function DraftRows({
+  edit,
+  say,
+}: {
+  edit: ((draft: LocalItem) => void) | null;
+  say: ShowFeedback;
+}) {
+  const { entries } = drafts.use();
+  return entries.map((draft) => {
+    const title = /^title: *["']?(.*?)["']? *$/m.exec(draft.text)?.[1]?.slice(0, 80);
+    const name = title ? t('Draft: {title}', { title }) : t('Draft: untitled');
+    return (
+      <li key={draft.key}>
+        {edit === null ? (
+          <span className="own-text">{name}</span>
+        ) : (
+          <RowTitle icon="console" title={name} open={() => edit(draft)} />
+        )}
+        <RowButtons
+          title={name}
+          save={() => download(draft.text, 'lesson.yaml')}
+          remove={() => say(removedWords(name), removeDraft(draft))}
+        />
+      </li>
+    );
+  });
+}
+
+interface UnreadableProps {
+  readonly item: UnreadableItem;
+  /** The file name to save the item under. */
+  readonly file: string;
+  readonly remove: () => () => void;
+  readonly say: ShowFeedback;
+}
+
+const UnreadableRow = ({ item, file, remove, say }: UnreadableProps) => (
+  <li>
+    <span className="own-text">
+      {sentence('<strong>{name}</strong> is unreadable in this version of Loom. {reason}', {
+        name: item.name,
+        reason: item.reason,
+      })}
+    </span>
+    <RowButtons
+      title={item.name}
+      save={() => download(item.text, file)}
+      remove={() => say(removedWords(item.name), remove())}
+    />
+  </li>
+);
+
+function UnreadableIn<T>({
+  list,
+  file,
+  say,
+}: {
+  list: Collection<T>;
+  file: string;
+  say: ShowFeedback;
+}) {
+  const { unreadable } = list.use();
+  return unreadable.map((item, i) => (
+    <UnreadableRow key={i} item={item} file={file} remove={() => list.remove([item])} say={say} />
+  ));
+}
+
+export function UnreadableRows({ say }: { say: ShowFeedback }) {
+  const { unreadable: progress } = useUnreadableProgress();
+  return (
+    <>
+      <UnreadableIn list={storedScenes} file="unreadable-lesson.json" say={say} />
+      <UnreadableIn list={storedExercises} file="unreadable-exercise.yaml" say={say} />
+      <UnreadableIn list={storedPuzzles} file="unreadable-puzzle.yaml" say={say} />
+      <UnreadableIn list={storedRules} file="unreadable-rule.json" say={say} />
+      <UnreadableIn list={assignments} file="unreadable-assignment.json" say={say} />
+      {progress !== null && (
+        <UnreadableRow
+          item={progress}
+          file="unreadable-progress.json"
+          remove={removeUnreadableProgress}
+          say={say}
+        />
+      )}
+    </>
+  );
+}

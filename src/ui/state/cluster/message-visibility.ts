@@ -1,0 +1,19 @@
+// Decides what the picture omits at high speeds: first heartbeats, then all messages.
+
+import type { Micros } from '../../../tikv/ids.ts';
+import { useSessionState } from './live.ts';
+
+/** The speeds (virtual time per real second) above which heartbeats, and then all messages, are too fast to see. */
+export const HEARTBEATS_FROM: Micros = 40_000;
+export const TOO_FAST: Micros = 2_000_000;
+
+export function useMessageVisibility() {
+  const { playing, speed } = useSessionState();
+  const rate = speed === 'max' ? Number.POSITIVE_INFINITY : speed;
+  return {
+    playing,
+    rate,
+    heartbeats: !playing || rate <= HEARTBEATS_FROM,
+    messages: !playing || rate <= TOO_FAST,
+  };
+}

@@ -1,0 +1,73 @@
+// Remembers which of a cluster's commands Loom issued for the user, so that the page does not attribute them to “you”. A
+// recording does not say who issued a command, so their times are stored separately.
+
+import type { Session } from '../../../browser/protocol/session-types.ts';
+import type { Recording } from '../../../sim/recording.ts';
+import { readLocal, writeLocal } from '../../platform/web-storage.ts';
+import { setScene, useScene, type Staged } from './scene-store.ts';
+import { isRecord } from '../../../base/plain.ts';
+
+/** The oldest clusters are forgotten beyond this number. */
+const CLUSTERS_MAX = 50;
+const ACTORS = ['storm', 'bank', 'referee'] as const;
+type StagingActor = (typeof ACTORS)[number];
+
+/** Set while Loom is issuing commands, whose times are not known yet. */
+let inProgress: Staged | null = null;
+let known: { readonly cluster: string | undefined; readonly staged: Staged | null } | null = null;
+
+function storedFor(cluster = ''): Staged | null {
+  const stored = readLocal('localStorage', 'staged')?.[cluster];
+  const { actor: name, at } = isRecord(stored) ? stored : {};
+  const actor = ACTORS.find((each) => each === name);
+  return actor === undefined || !Array.isArray(at) ? null : { actor, at: at.map(Number) };
+}
+
+function show(session: Session): void {
+  const cluster = session.state().cluster?.id;
+  if (known === null || known.cluster !== cluster) known = { cluster, staged: storedFor(cluster) };
+  const staged = inProgress ?? known.staged;
+  const now = useScene.getState();
+  if (now.live === null && now.staged !== staged) setScene({ staged });
+}
+
+/** Keeps the scene store up to date while the user's own cluster is shown. */
+export function followStaged(session: Session): void {
+  session.subscribe(() => show(session));
+  useScene.subscribe(() => show(session));
+  show(session);
+}
+
+async function commandsOf(session: Session): Promise<Recording['commands']> {
+  if (session.state().phase.name !== 'running') return [];
+  return (JSON.parse(await session.exportRecording()) as Pick<Recording, 'commands'>).commands;
+}
+
+/** Runs `work` and attributes its commands to the actor, including all commands of any other cluster that it opens. */
+export async function asActor<T>(
+  session: Session,
+  actor: StagingActor,
+  work: () => Promise<T>,
+): Promise<T> {
+  const before = session.state().cluster?.id;
+  const earlier = (await commandsOf(session)).length;
+  inProgress = { actor, at: 'all' };
+  show(session);
+  try {
+    const done = await work();
+    const cluster = session.state().cluster?.id;
+    const issued = (await commandsOf(session)).slice(cluster === before ? earlier : 0);
+    if (cluster !== undefined && issued.length > 0) {
+      known = { cluster, staged: { actor, at: [...new Set(issued.map(({ at }) => at))] } };
+      const others = Object.entries(readLocal('localStorage', 'staged') ?? {}).slice(-CLUSTERS_MAX);
+      writeLocal('localStorage', 'staged', {
+        ...Object.fromEntries(others),
+        [cluster]: known.staged,
+      });
+    }
+    return done;
+  } finally {
+    inProgress = null;
+    show(session);
+  }
+}

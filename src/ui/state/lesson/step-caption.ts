@@ -1,0 +1,40 @@
+// The caption that a lesson shows while a step plays, when the previous step's text is outdated and the new step's is not
+// true yet.
+
+import { t } from '../../../language/translate.ts';
+import { printCommand } from '../../../lab/commands/print-command.ts';
+import { isActionOf } from '../../../scenes/step-actions.ts';
+import { mainCommandsOf } from '../../../sim/recording.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { requestText, commandText } from '../../../projections/topics/commands/command-words.ts';
+import { issuedEarlier } from '../../../projections/topics/commands/issued-command.ts';
+import { withPeriod } from '../../../projections/state/format.ts';
+import { useModel } from '../cluster/live.ts';
+import { isQuestionOpen, useScene, type SceneState } from './scene-store.ts';
+import { perspectiveAt } from './scene-perspective.ts';
+import { resolveView } from '../../../projections/pictures/views/names.ts';
+
+/** Returns null unless a step is playing. A question stays on screen while its answer plays. */
+export function stepCaptionOf(state: SceneState, world: World): string | null {
+  const { scene, steps, phase, touched } = state;
+  if (phase !== 'running' || touched || state.world !== null || isQuestionOpen(state)) return null;
+  const from = Math.round((steps.at(-1)?.at ?? 0) * 1000);
+  const step = scene?.script[steps.length];
+  const hasCommands = (step?.do.length ?? 0) > 0;
+  // A fast-paced lesson leaves no time to read a sentence, and its clients already show what they do.
+  const isNarrated = hasCommands && !resolveView(scene?.picture ?? null).isBrisk;
+  const issued = isNarrated ? world.deeds.list.filter(({ at }) => at >= from) : [];
+  const last = mainCommandsOf(issued).findLast(
+    ({ command }) => step?.action === undefined || isActionOf(step, printCommand(command)),
+  );
+  const words =
+    last &&
+    (commandText(issuedEarlier(world, last), perspectiveAt(state, last.at, last.command)) ??
+      requestText(last.command));
+  return words ? withPeriod(words) : t('Watch what happens.');
+}
+
+export function useStepCaption(): string | null {
+  const state = useScene();
+  return useModel((world) => stepCaptionOf(state, world), [state]);
+}

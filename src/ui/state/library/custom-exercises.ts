@@ -1,0 +1,121 @@
+// Stores teachers' custom rule exercises, which come from a file, a link or the server. Each is stored in this browser as
+// its original text.
+
+import { findExercise, builtInExercises } from '../../../exercises/catalog.ts';
+import { exerciseIn, type ExerciseFile } from '../../../exercises/exercise-file.ts';
+import { readExerciseText } from '../../../exercises/exercise-text.ts';
+import type { Exercise } from '../../../exercises/exercise.ts';
+import { exerciseFileOf } from '../../../grading/custom-rule.ts';
+import { readBody, writeBody } from '../../../lab/recording/link-body.ts';
+import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
+import type { RuleTask } from '../../../grading/assignment.ts';
+import { storedCollection, type StoredEntry } from '../../platform/stored-collection.ts';
+import { storageFullWords } from '../../platform/web-storage.ts';
+import { offerUndo, showNotice } from '../../platform/notices.ts';
+import { t } from '../../../language/translate.ts';
+import { series } from '../../../projections/state/format.ts';
+import { fetchBeside } from '../../platform/read-body.ts';
+import { addressOf } from '../../platform/public-address.ts';
+
+export interface CustomExercise extends ExerciseFile {
+  readonly text: string;
+}
+
+export type ExerciseLookup = Read<{ readonly exercise: Exercise }>;
+
+const MARK = '#x=';
+
+export const storedExercises = storedCollection<CustomExercise>('exercise', (text, name) => {
+  const read = readExerciseText(text);
+  return read.ok ? { ok: true, value: { ...read, text } } : { ...read, name };
+});
+
+/** The language may have changed since the exercise was read. */
+const reworded = (own: CustomExercise): CustomExercise => ({
+  ...own,
+  exercise: exerciseIn(own.file),
+});
+
+export const useCustomExercises = (): CustomExercise[] =>
+  storedExercises.use(({ entries }) => entries).map(({ value }) => reworded(value));
+
+const entryNamed = (name: string): StoredEntry<CustomExercise> | undefined =>
+  storedExercises.use.getState().entries.find(({ value }) => value.exercise.name === name);
+
+/** An assignment's exercises. They are not stored, or a teacher who tries the link would lose the version with the answer. */
+const assigned = new Map<string, CustomExercise>();
+
+/** Makes a task's exercise available, and returns the name under which it opens and the student's rule is stored. */
+export function registerExercise({ id, own }: RuleTask): string {
+  if (own === null) return id;
+  const { forStudents, workName: name } = own;
+  assigned.set(name, { ...exerciseFileOf(forStudents), text: JSON.stringify(forStudents) });
+  return name;
+}
+
+function customNamed(name: string): CustomExercise | undefined {
+  const own = assigned.get(name) ?? entryNamed(name)?.value;
+  // An assignment's exercise opens under the name used for the student's work.
+  return own && { ...own, exercise: { ...exerciseIn(own.file), name } };
+}
+
+/** Null if this browser has no exercise with this name or number. */
+export const exerciseTitle = (name: string): string | null =>
+  (findExercise(name) ?? customNamed(name)?.exercise)?.title ?? null;
+
+/** Stores an exercise, replacing any with the same name (with undo). The student's rule is preserved. */
+export function storeExercise(text: string): ExerciseLookup {
+  const read = readExerciseText(text);
+  if (!read.ok) return read;
+  const { exercise } = read;
+  const old = customNamed(exercise.name);
+  if (storedExercises.put(text, { name: exercise.name }).refusal !== null)
+    showNotice({
+      topic: 'lesson',
+      text: t('This exercise is not stored. {reason}', { reason: storageFullWords() }),
+    });
+  else if (old !== undefined && old.text !== text)
+    offerUndo(
+      t('This replaced your earlier version of “{title}”', { title: old.exercise.title }),
+      () => storeExercise(old.text),
+    );
+  return read;
+}
+
+export function removeExercise(own: CustomExercise): void {
+  const entry = entryNamed(own.exercise.name);
+  if (entry !== undefined) storedExercises.remove([entry]);
+  offerUndo(t('Removed the exercise “{title}”', { title: own.exercise.title }), () =>
+    storeExercise(own.text),
+  );
+}
+
+/** Finds an exercise by name, by number, or by the path of a file hosted next to Loom. `fragment` may hold a custom exercise. */
+export async function exerciseAt(which: string, fragment: string): Promise<ExerciseLookup> {
+  const builtIn = findExercise(which);
+  if (builtIn !== null) return { ok: true, exercise: builtIn };
+  if (fragment.startsWith(MARK)) {
+    const body = readBody(fragment.slice(MARK.length), 'exercise');
+    if (!body.ok) return body;
+    return storeExercise(typeof body.content === 'string' ? body.content : '');
+  }
+  if (/[/.]/.test(which)) {
+    const file = await fetchBeside(which, 'exercise');
+    return file.ok ? storeExercise(file.text) : file;
+  }
+  const own = customNamed(which);
+  if (own !== undefined) return { ok: true, exercise: own.exercise };
+  const names = series(builtInExercises().map(({ name }) => name));
+  return refuse(
+    t('There is no exercise `{name}`. Use one of: {names}.', { name: which.slice(0, 40), names }),
+  );
+}
+
+/** A link to the exercise that includes `answer` unless it is empty. A custom exercise is embedded in the link. */
+export function exerciseAddress({ name }: Exercise, answer: string): string {
+  const query = new URLSearchParams({ rule: name, ...(answer !== '' && { answer }) });
+  const own = customNamed(name);
+  return addressOf(
+    `?${query}${own === undefined ? '' : MARK + writeBody(JSON.stringify(own.text))}`,
+  );
+}

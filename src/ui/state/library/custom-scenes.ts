@@ -1,0 +1,136 @@
+// Stores custom lessons and challenges, which come from a link, a file or the user's own run. All tabs of this browser
+// share them.
+
+import { create } from 'zustand';
+import { OWN_LESSONS_MAX } from '../../../lab/recording/limits.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { forClass, lacksSolution } from '../../../scenes/for-students.ts';
+import { readScene, writeScene } from '../../../scenes/scene-reader.ts';
+import { sceneTitle } from '../../../scenes/scene-words.ts';
+import { BUILT_IN } from '../../../lessons/catalogue.ts';
+import { NEWEST_EDITION } from '../../../tikv/editions.ts';
+import { storageFullWords } from '../../platform/web-storage.ts';
+import { offersTeaching } from '../../navigation/page-meta.ts';
+import { showNotice } from '../../platform/notices.ts';
+import { askToPersist } from '../../platform/persistence.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import { listScenes, storedScenes } from './stored-scenes.ts';
+
+interface CustomScenes {
+  /** Newest first, including the unstored ones. */
+  readonly scenes: readonly Scene[];
+  /** The scenes that could not be stored. They can be played and saved as files until this tab closes. */
+  readonly unstored: readonly Scene[];
+}
+
+function current(): CustomScenes {
+  const listed = listScenes();
+  const unstored = listed.flatMap(({ scene, isStored }) => (isStored ? [] : [scene]));
+  const others = listed
+    .map(({ scene }) => scene)
+    .filter(({ id }) => unstored.every((scene) => scene.id !== id));
+  return { scenes: [...unstored, ...others], unstored };
+}
+
+export const useCustomScenes = create<CustomScenes>()(current);
+
+storedScenes.use.subscribe(() => useCustomScenes.setState(current()));
+
+/** The keys that this tab wrote, so that an author who replays a lesson repeatedly is not notified of each replacement. */
+const storedHere = new Set<string>();
+
+/** Renames a copy of a built-in scene, so that it is not mistaken for the original. */
+export const withCustomId = (scene: Scene): Scene =>
+  BUILT_IN.some(({ id }) => id === scene.id)
+    ? { ...scene, id: `my-${scene.id}`.slice(0, 40) }
+    : scene;
+
+/** Stores a scene, replacing any older one with its id. A built-in scene is not stored, and a modified copy gets a new id. */
+export function storeScene(incoming: Scene): Scene {
+  const ours = BUILT_IN.find(({ id }) => id === incoming.id);
+  const builtIn = ours === undefined ? null : readScene(ours);
+  // A copy that an earlier release saved is still the built-in scene, although it has that release's edition.
+  const upgraded = { ...incoming, edition: NEWEST_EDITION };
+  if (builtIn?.ok === true && isSame(builtIn.scene, upgraded)) return incoming;
+  const scene = withCustomId(incoming);
+  const original = originalOf(scene);
+  if (original !== undefined) return original;
+  const problem = store(scene);
+  if (problem !== null)
+    showNotice({
+      topic: 'lesson',
+      text: paragraph([
+        t('“{title}” is not stored. {problem} It works until you close this tab.', {
+          title: sceneTitle(scene),
+          problem,
+        }),
+        offersTeaching()
+          ? t(
+              'To keep it, save it as a file under For teachers, or remove another lesson and open it again.',
+            )
+          : null,
+      ]),
+    });
+  return scene;
+}
+
+/** Finds the author's version of a class copy, so that trying the class link does not overwrite the solutions. */
+const originalOf = (incoming: Scene): Scene | undefined =>
+  lacksSolution(incoming)
+    ? useCustomScenes
+        .getState()
+        .scenes.find((scene) => scene.id === incoming.id && isSame(forClass(scene), incoming))
+    : undefined;
+
+/** Returns null on success, or the reason that the scene could not be stored. */
+function store(scene: Scene): string | null {
+  const versions = listScenes().filter((each) => each.scene.id === scene.id);
+  const old = versions.find(({ isStored }) => isStored);
+  if (old !== undefined && isSame(old.scene, scene)) {
+    storedScenes.remove(versions.flatMap((each) => (each === old ? [] : each.items)));
+    return null;
+  }
+  const replaces = versions.flatMap(({ items }) => items);
+  const { key, refusal } = storedScenes.put(JSON.stringify(scene), { replaces });
+  if (refusal === 'limit')
+    return t('Loom stores at most {most} of your own lessons.', { most: OWN_LESSONS_MAX });
+  if (refusal === 'no-room') return storageFullWords();
+  storedHere.add(key);
+  askToPersist();
+  if (old === undefined) return null;
+  if (!old.items.some((item) => storedHere.has(item.key)))
+    showNotice({
+      topic: 'lesson',
+      text: t('This lesson replaced your stored “{title}”, because both have the id {id}.', {
+        title: sceneTitle(old.scene),
+        id: scene.id,
+      }),
+      buttons: [{ label: t('Keep both'), run: () => storeUnderNewId(old.scene) }],
+    });
+  return null;
+}
+
+const storeUnderNewId = (old: Scene): void =>
+  void storeScene({ ...old, id: freeSceneId(`${old.id.slice(0, 30)}-older`) });
+
+const isSame = (one: Scene, other: Scene): boolean => writeScene(one) === writeScene(other);
+
+/** Returns `stem-1`, or the next number that no custom lesson uses. */
+export function freeSceneId(stem: string): string {
+  for (let number = 1; ; number++)
+    if (!isCustomScene(`${stem}-${number}`)) return `${stem}-${number}`;
+}
+
+/** Whether a different lesson is stored under the same id. */
+export const wouldReplace = (incoming: Scene): boolean =>
+  useCustomScenes
+    .getState()
+    .scenes.some((scene) => scene.id === incoming.id && !isSame(scene, incoming));
+
+/** Removes the version that this tab lists, not a newer one from another tab. Returns a function that restores it. */
+export const removeScene = (id: string): (() => void) =>
+  storedScenes.remove(listScenes().find(({ scene }) => scene.id === id)?.items ?? []);
+
+/** Whether the id belongs to a custom scene, which exists only in this browser. */
+export const isCustomScene = (id: string): boolean =>
+  useCustomScenes.getState().scenes.some((scene) => scene.id === id);

@@ -1,0 +1,37 @@
+// Stores the assignments that a student has opened in this browser, each with the student name that was entered last.
+
+import { t } from '../../../language/translate.ts';
+import { parseJson } from '../../platform/web-storage.ts';
+import { storedCollection } from '../../platform/stored-collection.ts';
+import { isText, type LocalizedText } from '../../../language/authored.ts';
+import { isRecord } from '../../../base/plain.ts';
+
+export interface AssignedExercise {
+  /** The name under which the student's work is stored. */
+  readonly name: string;
+  readonly rule: string;
+  /** The key of its task. */
+  readonly task: string;
+}
+
+const isAssignedExercise = (data: unknown): data is AssignedExercise =>
+  isRecord(data) && ['name', 'rule', 'task'].every((field) => typeof data[field] === 'string');
+
+interface JoinedAssignment {
+  readonly title: LocalizedText;
+  /** The encoded assignment, as it appears in its link. */
+  readonly body: string;
+  readonly by: string;
+  /** The assignment's rule exercises. They are stored separately, because decoding the body needs every built-in lesson. */
+  readonly exercises: readonly AssignedExercise[];
+}
+
+/** Each entry's name is the `storageNameOf` its assignment. */
+export const assignments = storedCollection<JoinedAssignment>('homework', (text, name) => {
+  const data = parseJson(text);
+  const { title, body, by, exercises: listed } = isRecord(data) ? data : {};
+  const exercises = Array.isArray(listed) ? listed.filter(isAssignedExercise) : [];
+  return isText(title) && typeof body === 'string'
+    ? { ok: true, value: { title, body, by: typeof by === 'string' ? by : '', exercises } }
+    : { ok: false, name: t('Assignment {name}', { name }), reason: t('It has an unknown form.') };
+});

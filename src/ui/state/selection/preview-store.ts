@@ -1,0 +1,45 @@
+// Tracks the hovered action and its target, so that the picture can preview the action's cost before it runs.
+
+import { create } from 'zustand';
+import type { LossCost } from '../../../projections/topics/status/cost-words.ts';
+import type { KeyEntity, Entity, Tool } from './viewer-store.ts';
+
+/** Every action in the action table has this shape. */
+export interface PreviewTarget {
+  readonly id?: string;
+  readonly hasPreview?: boolean;
+  readonly entity?: Entity | undefined;
+  readonly tool?: Tool | undefined;
+  /** Defaults to the tool's cost. */
+  readonly cost?: (() => LossCost | null) | undefined;
+}
+
+interface PreviewState {
+  readonly aim: PreviewTarget | null;
+  /** Whether the picture outlines the entity and shows the cost. A toolbar or menu shows the cost itself. */
+  readonly isMarked: boolean;
+  /** A touch screen has no hover, so the first tap only previews the action. */
+  readonly asksFirst: boolean;
+}
+
+export const usePreview = create<PreviewState>()(() => ({
+  aim: null,
+  isMarked: false,
+  asksFirst: false,
+}));
+
+/** The key whose “Split here” action is hovered, so that the picture can draw the cut in front of it. */
+export const useSplitPreview = (): KeyEntity | null =>
+  usePreview(({ aim }) =>
+    aim?.entity?.type === 'key' && aim.id?.startsWith('split-here:') && aim.hasPreview
+      ? aim.entity
+      : null,
+  );
+
+/** Outlines an action's entity in the picture and shows its cost there. Null clears the preview. */
+export const setPreview = (aim: PreviewTarget | null): void =>
+  usePreview.setState({ aim, isMarked: true });
+
+/** Lets a view color whatever the action would stop, without an outline or text. */
+export const previewQuietly = (aim: PreviewTarget | null): void =>
+  usePreview.setState({ aim, isMarked: false });

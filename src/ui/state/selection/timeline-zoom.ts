@@ -1,0 +1,32 @@
+// The timeline's zoom state. While the past is shown, the visible window is frozen so that marks do not move under the
+// pointer.
+
+import { create } from 'zustand';
+import type { Micros } from '../../../tikv/ids.ts';
+import { timelineWindow, zoomed, type TimelineWindow } from './timeline-window.ts';
+
+interface TimelineZoom {
+  /** Null until the user zooms. */
+  readonly span: Micros | null;
+  /** The span that is drawn. */
+  readonly shown: Micros;
+  readonly held: TimelineWindow | null;
+}
+
+export const useTimelineZoom = create<TimelineZoom>()(() => ({
+  span: null,
+  shown: 12_000_000,
+  held: null,
+}));
+
+export const setTimelineZoom = useTimelineZoom.setState;
+
+/** Zooms in (1) or out (−1). */
+export function zoomBy(by: 1 | -1, liveAt: Micros): void {
+  const { span: chosen, shown, held } = useTimelineZoom.getState();
+  const span = zoomed(chosen ?? shown, by, liveAt);
+  if (held === null) return setTimelineZoom({ span });
+  // A frozen window also grows into the past. Otherwise zooming out would add only empty future time.
+  const from = by > 0 ? held.from : Math.min(held.from, timelineWindow(liveAt, span).from);
+  return setTimelineZoom({ span, held: { from, to: from + span } });
+}

@@ -1,0 +1,166 @@
+// Draws the stores in the cluster picture: their frames and their headers.
+
+import { max, mean } from 'd3';
+import type { ReactNode } from 'react';
+import { fitting, textWidth } from '../../../../language/text-width.ts';
+import { t } from '../../../../language/translate.ts';
+import type { Remark } from '../../../../projections/pictures/cluster/parts.ts';
+import { nodeName, series } from '../../../../projections/state/format.ts';
+import type { NodeId } from '../../../../tikv/ids.ts';
+import type { Box } from '../../../drawing/geometry.ts';
+import { StoreCard } from '../../../drawing/store-card.tsx';
+import { useScene } from '../../../state/lesson/scene-store.ts';
+import { useViewer } from '../../../state/selection/viewer-store.ts';
+import { useShownStep } from '../../../state/selection/why-marks.ts';
+import { cardSpace } from '../layout/cards-layout.ts';
+import { boxIn, isNarrow } from '../layout/layout.ts';
+import type { DrawnCluster } from '../layout/lines.ts';
+import { styleOf } from './place.ts';
+import { hasIcon, Meter, RemarkWords } from './remark.tsx';
+
+export const useSelectedNode = (): NodeId | null =>
+  useViewer(({ selection }) => (selection?.type === 'node' ? selection.node : null));
+
+export function StoreFrames({ overview, layout: { plan, boxes, cards } }: DrawnCluster): ReactNode {
+  const selected = useSelectedNode();
+  const isEmpty = (node: NodeId): boolean =>
+    overview.rows.length > 0 &&
+    (plan.shape === 'ring' || !overview.moves?.some(({ from, to }) => [from, to].includes(node))) &&
+    !cards.some(({ store }) => store === node) &&
+    !overview.stripes[node]?.some(Boolean);
+  return overview.heads.map(
+    ({ node, status, remark }) =>
+      boxes.has(node) && (
+        <StoreCard
+          key={node}
+          look={status}
+          isNode
+          className="store-frame"
+          style={styleOf(boxIn(boxes, node))}
+          data-menu-of={node}
+          data-tone={remark?.kind === 'disk' ? remark.tone : undefined}
+          data-names={`store:${node}`}
+          data-selected={node === selected || undefined}
+        >
+          {isEmpty(node) && (
+            <p>{status === 'destroyed' ? t('Its keys are gone.') : t('no replica')}</p>
+          )}
+        </StoreCard>
+      ),
+  );
+}
+
+/** A reader can count this many rows at a glance. */
+const FEW_ROWS = 3;
+
+export interface PlacedStoreHeader {
+  readonly node: NodeId;
+  readonly remark: Remark | null;
+  /** The number of the Why step that happens on this store. */
+  readonly step: number | null;
+  readonly box: Box;
+}
+
+/** `costs` has what the active tool would cost on each store. */
+export function useStoreHeaders(
+  { overview, layout }: DrawnCluster,
+  costs: Readonly<Record<NodeId, Remark>>,
+): PlacedStoreHeader[] {
+  const { plan, boxes } = layout;
+  const shown = useShownStep((it) => it.step);
+  const isChallenge = useScene(({ scene }) => Boolean(scene?.challenge));
+  const isUneven =
+    overview.rows.length > 1 && overview.scope === 'cluster' && plan.stores.length > 3;
+  const isCounted = overview.rows.length > FEW_ROWS || isUneven;
+  return plan.stores.map((node) => {
+    const {
+      remark: own = null,
+      replicas = 0,
+      work,
+    } = overview.heads.find((it) => it.node === node) ?? {};
+    const store = boxIn(boxes, node);
+    const has = t('{count, plural, one {# replica} other {# replicas}}', { count: replicas });
+    const led = overview.rows.filter((_, i) => overview.stripes[node]?.[i] === 'leader');
+    const leads = t('{count, plural, one {# leader} other {# leaders}}', {
+      count: new Set(led.map(({ region }) => region)).size,
+    });
+    const wordings = [
+      ...(led.length > 0 ? [series([has, leads])] : []),
+      has,
+      t('has {replicas}', { replicas }),
+    ];
+    const count: Remark = {
+      kind: 'count',
+      words: fitting(wordings, 13, store.width - 60),
+      tone: 'plain',
+    };
+    // A challenge may ask the user to find the lying disk.
+    const isSecret = isChallenge && own?.kind === 'lying';
+    // A store's own fault is more informative than a note that losing it would cost nothing.
+    const cost = own !== null && !isSecret && costs[node]?.tone === 'plain' ? null : costs[node];
+    const usual = work
+      ? (work.find(({ words }) => textWidth(words, 13) <= store.width - 12) ?? null)
+      : isCounted
+        ? count
+        : null;
+    const remark = cost ?? (isSecret ? null : own) ?? usual;
+    const step = shown?.node === node && !shown.exchange ? shown.number : null;
+    if (plan.shape === 'columns')
+      return { node, remark, step, box: { ...store, height: plan.storeHead } };
+    const remarkWidth =
+      remark === null ? 0 : textWidth(remark.words, 14, true) + (hasIcon(remark) ? 38 : 20);
+    const width = Math.min(store.width - 8, 46 + remarkWidth + (step === null ? 0 : 26));
+    const { head } = cardSpace(plan);
+    // A touch target must be taller than the card's header, so it extends above the card.
+    const height = isNarrow(plan.width) ? 44 : head;
+    const box = { x: store.x, y: store.y + plan.card.inset + 1 + head - height, width, height };
+    return { node, remark, step, box };
+  });
+}
+
+export function StoreHeaders(
+  props: DrawnCluster & { readonly heads: readonly PlacedStoreHeader[] },
+): ReactNode {
+  const {
+    overview,
+    layout: { plan, cards },
+  } = props;
+  const selected = useSelectedNode();
+  const { heads, rows } = overview;
+  const isCounted = rows.length > FEW_ROWS;
+  const most = 1.2 * (max(heads, ({ replicas }) => replicas) || 1);
+  const usual = mean(heads, ({ status, replicas }) => (status === 'up' ? replicas : null)) ?? 0;
+  const isOnCard = plan.shape === 'ring';
+  return props.heads.map(({ node, remark, step, box }, i) => {
+    const { remark: own = null, replicas = 0, status } = heads.find((it) => it.node === node) ?? {};
+    // In a single Region's picture, a screen reader announces a store and its replica together.
+    const card = overview.scope === 'cluster' ? undefined : cards.find((it) => it.store === node);
+    const role = card && status === 'up' ? [card.role, ...card.notes] : [];
+    return (
+      <div key={node} role="columnheader" aria-colindex={i + 2}>
+        <button
+          type="button"
+          className="store-head"
+          style={{
+            ...styleOf(box),
+            paddingTop: isOnCard ? box.height - cardSpace(plan).head : undefined,
+          }}
+          aria-label={series([nodeName(node), ...role, ...(remark ? [remark.words] : [])])}
+          aria-pressed={node === selected}
+          data-node={node}
+          data-narrow={(!isOnCard && box.width < 150) || undefined}
+          data-on={isOnCard ? (card?.status ?? '') : undefined}
+        >
+          <strong>{nodeName(node)}</strong>
+          {step !== null && <span className="why-number">{step}</span>}
+          {remark && <RemarkWords remark={remark} />}
+          {overview.traffic ? null : own?.share === undefined ? (
+            isCounted && <Meter share={replicas / most} usual={usual / most} tone="replication" />
+          ) : (
+            <Meter share={own.share} tone={own.tone} />
+          )}
+        </button>
+      </div>
+    );
+  });
+}

@@ -1,0 +1,21 @@
+// Finds the store that the hovered action would take down, so that a view can color what would stop.
+
+import { useMemo } from 'react';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { usePreview } from '../../state/selection/preview-store.ts';
+
+export interface PreviewedLoss {
+  readonly tool: 'kill' | 'pause' | 'cut';
+  readonly store: NodeId;
+}
+
+/** Works the same for the active tool, a toolbar button, a menu item and a palette row. */
+export function usePreviewedLoss(): PreviewedLoss | null {
+  const aim = usePreview((state) => state.aim);
+  return useMemo(() => {
+    const { tool, entity, cost } = aim ?? {};
+    if (tool !== 'kill' && tool !== 'pause' && tool !== 'cut') return null;
+    const isStore = entity?.type === 'node' && entity.node.startsWith('s');
+    return isStore && cost?.() ? { tool, store: entity.node } : null;
+  }, [aim]);
+}

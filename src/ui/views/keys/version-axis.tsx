@@ -1,0 +1,148 @@
+// Draws the timestamp axis of the “Rows on disk” view: the ruler, the read line, the safe point, and a bar for each
+// version.
+
+import type { MouseEvent, ReactNode } from 'react';
+import { textWidth } from '../../../language/text-width.ts';
+import { t } from '../../../language/translate.ts';
+import type { KeyState } from '../../../projections/pictures/cluster/parts.ts';
+import { useDrag } from '../../components/use-drag.ts';
+import { dragAmong, type HandlePlacement } from '../../drawing/handle.tsx';
+import { KeyTile } from '../../drawing/key-tile.tsx';
+import type { VersionRow } from './rows-on-disk-model.ts';
+import { barEnd, clampedX, numbersOf, type TimeAxis } from './time-scale.ts';
+
+interface RulerProps {
+  readonly axis: TimeAxis;
+  readonly marked: readonly (number | null)[];
+  readonly onRead: ((at: number) => void) | undefined;
+}
+
+export function Ruler({ axis, marked, onRead }: RulerProps): ReactNode {
+  const { left, right, x } = axis;
+  const placeOf = ({ clientX, currentTarget }: MouseEvent): number => {
+    const box = currentTarget.getBoundingClientRect();
+    return left + ((clientX - box.left) / box.width) * (right - left);
+  };
+  return (
+    <div
+      className="keys-axis"
+      data-names="mark:bars"
+      aria-hidden="true"
+      style={{ left, width: right - left }}
+      onClick={(event) => onRead?.(Math.round(x.invert(placeOf(event))))}
+    >
+      {numbersOf(axis)
+        .filter((n) => x(n) >= left && x(n) <= right - 4)
+        .map((n) => (
+          <span key={n} data-marked={marked.includes(n) || undefined} style={{ left: x(n) - left }}>
+            {n}
+          </span>
+        ))}
+    </div>
+  );
+}
+
+const isVisible = (axis: TimeAxis, at: number): boolean => clampedX(axis, at) === axis.x(at);
+
+interface ReadLineProps extends HandlePlacement<number> {
+  readonly axis: TimeAxis;
+  readonly height: number;
+}
+
+/** The line below the read's handle can be dragged like the handle itself. */
+export function ReadLine({ axis, held, spot, height }: ReadLineProps): ReactNode {
+  const { values, value, move } = held;
+  const start = spot(value ?? 0);
+  const go = (index: number): void => move(values[index] ?? 0);
+  const drag = useDrag(dragAmong(start, () => values.map(spot), go));
+  if (!isVisible(axis, value ?? 0)) return null;
+  return <i className="keys-read-line" style={{ left: start.x, height }} onPointerDown={drag} />;
+}
+
+interface SafeProps<Axis> {
+  readonly axis: Axis;
+  readonly safePoint: number | null;
+}
+
+export function SafePointArea({ axis, safePoint }: SafeProps<TimeAxis>): ReactNode {
+  if (safePoint === null || axis.x(safePoint) <= axis.left) return null;
+  const width = clampedX(axis, safePoint) - axis.left;
+  return <i className="keys-safe" style={{ left: axis.left, width }} />;
+}
+
+/** With an axis, the labels go on either side of the safe point. */
+export function SafePointLabel({ axis, safePoint }: SafeProps<TimeAxis | null>): ReactNode {
+  if (safePoint === null) return null;
+  const left = axis ? Math.min(clampedX(axis, safePoint), axis.right - 110) : undefined;
+  return (
+    <p className="keys-safe-words" data-placed={axis !== null} style={{ left }}>
+      <span>{t('Older reads are rejected')}</span>{' '}
+      <strong data-names="mark:safe-point">{t('Safe point {safePoint}', { safePoint })}</strong>
+    </p>
+  );
+}
+
+/** What the read finds in a row, which is shown on the read line. */
+interface ReadLabelData {
+  readonly at: number;
+  readonly word: string;
+}
+
+/** A tile draws its value larger than its name. */
+const valueWidth = ({ type }: TimeAxis, word: string): number => textWidth(word, type * 1.15, true);
+
+const readLabelWidth = (axis: TimeAxis, { word }: ReadLabelData): number =>
+  Math.min(112, Math.max(42, valueWidth(axis, word) + 16));
+
+interface ReadLabelProps {
+  readonly axis: TimeAxis;
+  readonly plate: ReadLabelData;
+  readonly tone: 'commit' | 'lock' | 'fault';
+}
+
+export function ReadLabel({ axis, plate, tone }: ReadLabelProps): ReactNode {
+  if (!isVisible(axis, plate.at)) return null;
+  const style = {
+    left: axis.x(plate.at),
+    width: readLabelWidth(axis, plate),
+    height: axis.bar,
+    fontSize: axis.type * 1.15,
+  };
+  return (
+    <b className="keys-plate ellipsis" data-tone={tone} style={style}>
+      {plate.word}
+    </b>
+  );
+}
+
+export function versionState({ kind, removed }: VersionRow, isFound: boolean): KeyState {
+  if (removed) return 'not-kept';
+  if (isFound) return 'committed';
+  return kind === 'value' ? 'applied' : kind === 'lock' ? 'locked' : 'absent';
+}
+
+interface BarProps {
+  readonly axis: TimeAxis;
+  readonly span: { readonly from: number; readonly to: number | null };
+  readonly state: KeyState;
+  readonly value: string;
+}
+
+/** A bar that spans from a version's commit to the next one. It shows the value if that fits. */
+export function VersionBar({ axis, span, state, value }: BarProps): ReactNode {
+  const left = clampedX(axis, span.from);
+  const width = Math.max(2, barEnd(axis, span.to) - 3 - left);
+  const needed = valueWidth(axis, value) + 16;
+  const fits = width >= Math.min(needed, 72);
+  // Untranslated: this is CSS.
+  const paddingInline = fits ? `7px ${Math.max(0, width - needed - axis.type) + 5}px` : 0;
+  return (
+    <KeyTile
+      isRow
+      className="keys-bar"
+      state={state}
+      value={fits ? value : undefined}
+      style={{ left, width, height: axis.bar, fontSize: axis.type, paddingInline }}
+    />
+  );
+}

@@ -1,0 +1,107 @@
+// Holds the Messages view's options (its subject and time range), and keeps the matching diagram up to date.
+
+import { create } from 'zustand';
+import { onLanguageChange } from '../../../language/translate.ts';
+import { Diagram } from '../../../projections/pictures/spacetime/diagram.ts';
+import {
+  excerptOf,
+  rangeUpTo,
+  type Excerpt,
+} from '../../../projections/pictures/spacetime/excerpt.ts';
+import { filterFor, type DiagramFocus } from '../../../projections/pictures/spacetime/focus.ts';
+import type { Interval } from '../../../projections/topics/journal/search.ts';
+import { useLive, type Live } from '../../state/cluster/live.ts';
+import { useViewer, type Selection } from '../../state/selection/viewer-store.ts';
+import { useMessagesView } from '../../state/selection/messages-store.ts';
+import { useWhy } from '../../state/selection/why-store.ts';
+
+export const DRAWN_MAX = 240;
+
+export interface MessagesOptions {
+  /** The history that these options apply to. They are reset in any other. */
+  readonly history: number;
+  readonly focus: DiagramFocus;
+  /** The visible time range, or null to follow the playhead. */
+  readonly range: Interval | null;
+  /** Whether the range only freezes the picture for a selection, and is cleared with it. */
+  readonly isHeld: boolean;
+  /** The number of items that fit side by side. */
+  readonly room: number;
+}
+
+export const ALL: DiagramFocus = { type: 'all' };
+
+const FRESH = { focus: ALL, range: null, isHeld: false } as const;
+
+const useStore = create<MessagesOptions>(() => ({ ...FRESH, history: 0, room: 36 }));
+
+/** Why takes over the selection, so the picture also stays frozen while Why is open. */
+function release(): void {
+  const about = useViewer.getState().selection ?? useWhy.getState().open?.about ?? null;
+  if (about === null && useStore.getState().isHeld)
+    useStore.setState({ range: null, isHeld: false });
+}
+
+useViewer.subscribe(release);
+useWhy.subscribe(release);
+
+const optionsIn = ({ source }: Live, options: MessagesOptions): MessagesOptions =>
+  options.history === source.history ? options : { ...options, ...FRESH, history: source.history };
+
+export const useMessagesOptions = (): MessagesOptions => optionsIn(useLive(), useStore());
+
+export const setMessagesOptions = (live: Live, change: Partial<MessagesOptions>): void =>
+  useStore.setState((options) => ({ ...optionsIn(live, options), ...change }));
+
+export const setFocus = (live: Live, focus: DiagramFocus): void =>
+  setMessagesOptions(live, { ...FRESH, focus });
+
+/** Keeps the range inside the history, and at least a millisecond long. */
+export function setRange(live: Live, requested: Interval): void {
+  const begins = live.session.kept()[0]?.at ?? 0;
+  const ends = live.source.liveAt();
+  const length = Math.max(1000, Math.abs(requested.to - requested.from));
+  const from = Math.max(begins, Math.min(requested.from, requested.to, ends - 1000));
+  const range = { from: Math.round(from), to: Math.round(Math.min(ends, from + length)) };
+  setMessagesOptions(live, { range, isHeld: false });
+}
+
+/** The number of the selected record. */
+export const selectedRecord = (selection: Selection | null): number | null =>
+  selection?.via?.n ?? null;
+
+let built: { history: number; focus: DiagramFocus; heartbeats: boolean; diagram: Diagram } | null =
+  null;
+onLanguageChange(() => (built = null));
+
+export interface VisibleMessages extends Excerpt {
+  readonly diagram: Diagram;
+  readonly range: Interval;
+}
+
+/** What the view shows now, or would show if it were open. */
+export function visibleMessages(live: Live): VisibleMessages {
+  const { history, focus, range: requested, room } = optionsIn(live, useStore.getState());
+  const { heartbeats } = useMessagesView.getState();
+  const records = live.session.kept();
+  const first = records[0];
+  if (
+    built?.history !== history ||
+    built.focus !== focus ||
+    built.heartbeats !== heartbeats ||
+    built.diagram.next < (first?.n ?? 0)
+  ) {
+    const diagram = new Diagram(filterFor(focus, records), heartbeats);
+    built = { history, focus, heartbeats, diagram };
+  }
+  const diagram = built.diagram.take(records, live.source.live);
+  diagram.forgetBefore(first?.at ?? 0);
+  const now = Math.round(live.source.shownAt());
+  const own = focus.type === 'operation' || focus.type === 'transaction' ? diagram.ownSpan : null;
+  const range =
+    requested ??
+    (own === null
+      ? rangeUpTo(diagram, now, room)
+      : { from: Math.min(own.from, now), to: Math.min(own.to, now) });
+  return { ...excerptOf(diagram, range, DRAWN_MAX), diagram, range };
+}

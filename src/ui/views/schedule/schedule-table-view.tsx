@@ -1,0 +1,267 @@
+// Renders the table of steps for a schedule's run, scaled to fit its container. Steps can be moved and added.
+
+import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { nodeName, shown as shownKey } from '../../../projections/state/format.ts';
+import { stepIds } from '../../../schedules/notation/edit-schedule.ts';
+import {
+  nameOfTxn,
+  TRANSACTIONS_MAX,
+  txnsOf,
+  type Schedule,
+} from '../../../schedules/notation/schedule.ts';
+import type { ScheduleTable } from '../../../schedules/pictures/schedule-table.ts';
+import { ALL_CLIENTS } from '../../../sim/cluster-config.ts';
+import { Button } from '../../components/button.tsx';
+import { typeScale, useScreenKind, useSize, type Size } from '../../components/use-size.ts';
+import { keyOfRow, StepRow, type OnFold } from '../steps/step-row.tsx';
+import { StepsColumns } from '../steps/steps-columns.tsx';
+import { stepsLayout } from '../steps/steps-layout.ts';
+import { StepsList } from '../steps/steps-list.tsx';
+import { SCROLLBAR, type TableParts } from '../steps/table-parts.ts';
+import { MovableRow } from './movable-row.tsx';
+import { AddButton, AddPrompt, chooseKey, type Adder, type Adding } from './step-adder.tsx';
+import { TURN_FOOTER_HEIGHT, turnFooters, type TurnChoice } from './turn-buttons.tsx';
+import { asShown, useStepDrag } from './use-step-drag.ts';
+
+interface Props {
+  /** The schedule whose run the table shows. The table is empty until there is a run. */
+  readonly schedule: Schedule;
+  readonly table: ScheduleTable | undefined;
+  readonly roles: readonly string[] | undefined;
+  readonly onFold?: OnFold | undefined;
+  readonly onWhy?: ((op: number) => void) | undefined;
+  /** Without this, no step can be moved. */
+  readonly onEdit?: ((schedule: Schedule) => void) | undefined;
+  readonly canAdd?: boolean;
+  /** If set, each column ends in a button that runs its transaction's next step. */
+  readonly turns?: TurnChoice | undefined;
+  /** Uses columns if they fit, even in a window as narrow as a phone. */
+  readonly isWide?: boolean;
+  /** For a slide, which cannot be scrolled, scales the table until the tallest of these fits. */
+  readonly fits?: readonly ScheduleTable[];
+}
+
+const NO_ROWS: ScheduleTable = {
+  clients: [],
+  rows: [],
+  stacks: [],
+  stepAt: [],
+  hiddenKeys: 0,
+  hiddenTransactions: 0,
+  verdict: null,
+};
+
+/** The height of the header row, and of the footer row. */
+const BAR = 42;
+/** Outside a presentation, the table scrolls or becomes a list before it gets smaller than this. */
+const SCALE_MIN = 0.8;
+const SLIDE_SCALE_MAX = 1.3;
+const COLUMN_SLACK = 80;
+
+/** The transaction numbers of the columns (at least two), and the number of the next transaction that can be added. */
+function numbersFor(schedule: Schedule): {
+  readonly txns: number[];
+  readonly next: number | undefined;
+} {
+  const used = txnsOf(schedule);
+  const all = [...used, ...[1, 2, 3, 4].filter((txn) => !used.includes(txn))];
+  const txns = all.slice(0, Math.max(2, used.length));
+  return { txns, next: txns.length < TRANSACTIONS_MAX ? all[txns.length] : undefined };
+}
+
+/** Null if the columns do not fit. */
+function scaleFor(
+  table: ScheduleTable,
+  { width, height }: Size,
+  { fits, canAdd, turns }: Props,
+): number | null {
+  const across = width / (stepsLayout(table, 0).width + SCROLLBAR);
+  const tallest = Math.max(...[table, ...(fits ?? [])].map((each) => stepsLayout(each, 0).height));
+  const feet = turns ? TURN_FOOTER_HEIGHT : canAdd ? BAR : 0;
+  const down = height / (tallest + BAR + feet);
+  // Grow only as far as the columns still have room for full labels.
+  const roomy = width / (width / across + table.clients.length * COLUMN_SLACK);
+  if (fits !== undefined) return Math.min(SLIDE_SCALE_MAX, across, Math.max(1, roomy), down);
+  const least = SCALE_MIN * typeScale();
+  const most = typeScale();
+  return across < least * SCALE_MIN ? null : Math.min(most, across, Math.max(least, down));
+}
+
+const hasFault = (table: ScheduleTable | undefined): boolean =>
+  table?.rows.some(({ type }) => type === 'incident') === true;
+
+export function ScheduleTableView(props: Props): ReactNode {
+  const [ref, size] = useSize<HTMLDivElement>();
+  const scroller = useRef<HTMLDivElement>(null);
+  const phone = useScreenKind().phone && !props.isWide;
+  const drag = useStepDrag();
+  const parts = useParts(props, drag);
+  const fittedScale =
+    size?.width && !phone ? scaleFor(parts.table as ScheduleTable, size, props) : null;
+  // Freeze the scale during a drag, so that the rows stay under the pointer.
+  const [atRest, setAtRest] = useState(fittedScale);
+  if (drag.dragged === null && atRest !== fittedScale) setAtRest(fittedScale);
+  const scale = drag.dragged === null ? fittedScale : atRest;
+  const scrolls = scale !== null && drag.dragged === null;
+  const { table, canAdd } = props;
+  const takesTurns = props.turns !== undefined;
+  // Scroll to the rows that the headline is about. For a crash, those are the last ones.
+  useLayoutEffect(() => {
+    const view = scroller.current;
+    if (takesTurns) view?.scrollTo({ top: view.scrollHeight });
+    if (takesTurns || view === null || !scrolls || view.matches(':focus-within')) return;
+    if (hasFault(table)) view.scrollTo({ top: view.scrollHeight });
+    else if (canAdd)
+      [...view.querySelectorAll('.step-row:is([data-tone=fault], [data-marked])')]
+        .at(-1)
+        ?.scrollIntoView({ block: 'nearest' });
+  }, [table, canAdd, scrolls, takesTurns]);
+  const box = size &&
+    scale !== null && { width: size.width / scale, height: size.height / scale, scale: `${scale}` };
+  return (
+    <div
+      ref={ref}
+      className="schedule-sheet"
+      data-turns={takesTurns || undefined}
+      data-dragging={drag.dragged !== null || undefined}
+    >
+      <div
+        ref={scroller}
+        className="steps-view"
+        role="region"
+        aria-label={t('Transactions')}
+        tabIndex={props.onEdit ? undefined : 0}
+        style={box || undefined}
+      >
+        {box ? (
+          <StepsColumns {...parts} width={box.width - SCROLLBAR} />
+        ) : (
+          <StepsList {...parts} feet={parts.feet && { ...parts.feet, adders: null }} />
+        )}
+      </div>
+    </div>
+  );
+}
+
+function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TableParts {
+  const { schedule, table = NO_ROWS, roles, onFold, onWhy, onEdit, canAdd, turns } = props;
+  const [adding, setAdding] = useState<Adding | null>(null);
+  useFocusAfter(adding);
+  const { txns, next } = numbersFor(schedule);
+  const txnAt = (client: string): number => txns[ALL_CLIENTS.indexOf(client)] ?? 0;
+  const clients = ALL_CLIENTS.slice(0, txns.length).toSorted((a, b) => txnAt(a) - txnAt(b));
+  const ids = stepIds(schedule);
+  const shown = asShown(schedule, table);
+  const adder: Adder | undefined =
+    canAdd && onEdit ? { schedule, adding, setAdding, onEdit } : undefined;
+  const addsTxn = adder && next !== undefined && (
+    <AddButton adder={adder} txn={next} label={`+ ${nameOfTxn(next)}`} />
+  );
+  // A fault's rows name clients and stores, so the headers then show which is which.
+  const namesNodes = hasFault(table);
+  const isInColumn = txns.includes(adding?.txn ?? -1);
+  return {
+    table: { ...table, clients },
+    row: (look, place) => {
+      const id = ids[table.stepAt[place] ?? -1];
+      return id === undefined || onEdit === undefined ? (
+        <StepRow key={keyOfRow(look.row)} {...look} onFold={onFold} />
+      ) : (
+        <MovableRow
+          key={id}
+          {...look}
+          id={id}
+          shown={shown}
+          drag={drag}
+          onFold={onFold}
+          onWhy={onWhy}
+          onEdit={onEdit}
+        />
+      );
+    },
+    clientHead: (client, style) => {
+      // The second column of a lone transaction is for adding steps, or for the reader after a crash.
+      const isUsed = adder !== undefined || txnsOf(schedule).includes(txnAt(client));
+      const name = isUsed
+        ? nameOfTxn(txnAt(client))
+        : table.rows.find((row) => row.client === client)?.txn;
+      return (
+        <div key={client} className="step-head" style={style}>
+          <b className="step-name">{name}</b>
+          <span className="ellipsis">
+            {name && (namesNodes ? client : roles?.[txnAt(client) - 1])}
+          </span>
+        </div>
+      );
+    },
+    keyHead: ({ key, leader }, style) => (
+      <div key={key} className="step-head step-key-head" style={style}>
+        {adder ? (
+          <Button
+            look="text"
+            hint={t('Change its start value')}
+            onClick={() => setAdding({ does: 'start', key })}
+          >
+            <code className="ellipsis">{shownKey(key)}</code>
+          </Button>
+        ) : (
+          <code className="ellipsis">{shownKey(key)}</code>
+        )}
+        {namesNodes && leader !== null && (
+          <span>{t('on {store}', { store: nodeName(leader) })}</span>
+        )}
+      </div>
+    ),
+    asking:
+      adder && adding && adding.does !== 'scan' && adding.does !== 'start'
+        ? { key: adding.key, choose: (key) => chooseKey(adder, key) }
+        : null,
+    feet:
+      adder === undefined
+        ? turnFooters(turns, txnAt)
+        : {
+            // A prompt that belongs to no column appears under the first.
+            column: (client, style) =>
+              adding !== null &&
+              (isInColumn ? adding.txn === txnAt(client) : client === clients[0]) ? (
+                <AddPrompt key={client} adder={adder} style={style} />
+              ) : (
+                <div key={client} className="step-head schedule-foot" style={style}>
+                  <AddButton adder={adder} txn={txnAt(client)} label={t('+ Step')} />
+                </div>
+              ),
+            adders: addsTxn,
+            list: adding ? (
+              <AddPrompt adder={adder} />
+            ) : (
+              <div className="steps-adders">
+                {txns
+                  .toSorted((a, b) => a - b)
+                  .map((txn) => (
+                    <AddButton
+                      key={txn}
+                      adder={adder}
+                      txn={txn}
+                      label={t('+ Step for {name}', { name: nameOfTxn(txn) })}
+                    />
+                  ))}
+                {addsTxn}
+              </div>
+            ),
+          },
+  };
+}
+
+/** Returns the focus to the button that opened a prompt when the prompt closes. */
+function useFocusAfter(adding: Adding | null): void {
+  const last = useRef(adding);
+  useLayoutEffect(() => {
+    const closed = adding === null ? last.current : null;
+    last.current = adding;
+    if (closed === null) return;
+    // Untranslated: this is a selector.
+    const selector = closed.txn === undefined ? '[data-adds]' : `[data-adds="${closed.txn}"]`;
+    document.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
+  }, [adding]);
+}
