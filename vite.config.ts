@@ -18,7 +18,7 @@ import { fingerprint } from './src/scripts/sources.mjs';
  * or that import `browser` or Vitest.
  */
 const PURE_FLOORS =
-  /\/src\/(?:base|tikv|sim|language|projections|lab|scenes|storm|exercises|experiments|grading|lessons|testing)\/(?!dom\/|limits\/|release\/|harness\/(?:fresh-|fakes\/(?:room-of|fake-tabs))).*(?<!\.test)\.ts$/;
+  /\/src\/(?:base|tikv|sim|language|projections|lab|scenes|storm|exercises|experiments|grading|lessons|testing)\/(?!dom\/|limits\/|release\/|harness\/(?:fresh-|fakes\/(?:test-running-cluster|fake-tabs))).*(?<!\.test)\.ts$/;
 /**
  * Each of these files gets its own process. They replace or load modules, permanently patch a prototype, serve in real
  * time, or use `AsyncLocalStorage`, which hooks every later promise.

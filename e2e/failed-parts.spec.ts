@@ -54,9 +54,9 @@ async function savedCluster(page: Page): Promise<string> {
 
 test('each kind of part fails in its own place, and Try again brings it back', async ({ page }) => {
   const refused = await refuse(page, [
-    'later-code',
+    'lazy-code',
     'help-dialog',
-    'messages-store',
+    'messages-options',
     'road-',
     'cluster-dialogs',
   ]);
@@ -73,7 +73,7 @@ test('each kind of part fails in its own place, and Try again brings it back', a
   await test.step('the worker’s console', async () => {
     const writing = complete(page, 'put precious 1');
     expect(await savedCluster(page)).toContain('"seed"');
-    await mend('later-code', noticeBar(page));
+    await mend('lazy-code', noticeBar(page));
     expect(await writing).toMatchObject({ status: 'ok' });
   });
   await test.step('a dialog', async () => {
@@ -95,7 +95,7 @@ test('each kind of part fails in its own place, and Try again brings it back', a
   });
   await test.step('a file that a view imports', async () => {
     await showView(page, 'Messages');
-    await mend('messages-store', page.locator('.stage'));
+    await mend('messages-options', page.locator('.stage'));
     await settled(page);
     await expect(page.locator('.part-failed')).toHaveCount(0);
   });
