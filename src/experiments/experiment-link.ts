@@ -1,4 +1,4 @@
-// An experiment as a link. The whole file is in the fragment, so nothing has to be stored anywhere.
+// Encodes an experiment as a link. The whole file is in the fragment, so nothing has to be stored anywhere.
 //
 //   #e=1.<the file's fields as JSON, deflated, base64url>.<checksum>
 

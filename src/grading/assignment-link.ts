@@ -1,4 +1,4 @@
-// The one link that a class gets for an assignment.
+// Encodes an assignment as the link that a teacher shares with the class.
 //
 //   #a=1.<the students' copy as JSON, deflated, base64url>.<checksum>
 

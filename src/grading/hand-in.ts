@@ -1,5 +1,5 @@
-// What a learner hands in after a challenge: a link or a file with the run, a name and the hints that were read. Nothing in it
-// says that the challenge is solved. Loom replays the run, and the referee judges it again (grade.ts).
+// Defines a student's hand-in for a challenge: a link or file with the run, a name and the hints that were read. It does
+// not record whether the challenge is solved. Loom replays the run, and the referee judges it again (grade.ts).
 //
 //   https://…/?challenge=two-leaders&rev=0a1b2c3d&by=Mia+Park&hints=1#m=1.…
 

@@ -1,4 +1,5 @@
-// What a student hands in for an assignment: runs, rules, fixes, guesses and answers under one name. Nothing in it says what is solved.
+// Defines a student's hand-in for an assignment: runs, rules, fixes, guesses and answers under one name. It does not
+// record which tasks are solved.
 //
 //   https://…/?by=Mia%20Park#w=1.<the same JSON as in the file, deflated, base64url>.<checksum>
 

@@ -1,4 +1,4 @@
-// A puzzle as a link. The whole file is in the fragment, so nothing has to be stored anywhere.
+// Encodes a puzzle as a link. The whole file is in the fragment, so nothing has to be stored anywhere.
 //
 //   #p=1.<the file's fields as JSON, deflated, base64url>.<checksum>
 

@@ -1,4 +1,4 @@
-// A scene of one's own as a link: the whole scene is in the fragment of the address, so nothing has to be stored anywhere.
+// Encodes a custom scene (a lesson or challenge) as a link. The fragment holds all of it, so nothing has to be stored.
 //
 //   #s=1.<the scene as canonical JSON, deflated, base64url>.<checksum>
 

@@ -1,4 +1,4 @@
-// A schedule as a link. It keeps the text as it was typed, and all else that decides the run.
+// Encodes a schedule as a link, which holds the text as it was typed and everything else that determines the run.
 //
 //   #t=1.<{ schedule, mode, edition, without? } as JSON, deflated, base64url>.<checksum>
 

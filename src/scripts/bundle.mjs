@@ -52,8 +52,8 @@ export async function bundleForNode(entries, folder, { isPackage = false } = {})
 }
 
 /**
- * The bundler keeps hundreds of megabytes until its process ends. A server would hold them for hours, and a benchmark
- * would count them as its own.
+ * Bundles in a child process, because the bundler retains hundreds of megabytes until its process ends. A server would
+ * hold that memory for hours, and a benchmark would count it as its own.
  * @param {string} entry
  * @param {string} folder
  * @returns {Promise<boolean>} whether the bundle was written

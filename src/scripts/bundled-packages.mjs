@@ -42,7 +42,7 @@ function packageIn(folder) {
 }
 
 /**
- * Writes a CycloneDX document. It has no date or serial number, so that equal sources give an equal build.
+ * Writes a CycloneDX document. It has no date or serial number, so that the same sources produce an identical build.
  * @param {Package[]} packages
  * @returns {string}
  */

@@ -22,7 +22,7 @@ const partOf = (row) => row.split(': ')[0] ?? row;
 const isIn = (row, group) => `${partOf(row)}/`.startsWith(`${group}/`);
 
 /**
- * Returns the rows of a part that has run. Its tests ran side by side, so each gets its share of the part's time.
+ * Returns the cost rows of a finished CI part. Its tests ran in parallel, so each gets its share of the part's time.
  * @param {string} part @param {Cost} cost @param {import('./slowest-files.mjs').TestTime[]} times @returns {Costs}
  */
 export function costRowsOf(part, cost, times) {
@@ -37,7 +37,8 @@ export function costRowsOf(part, cost, times) {
 }
 
 /**
- * Reads only the names and the numbers of tests in `ran`. A test that was added to a row costs that row's average.
+ * Checks a run's cost against the allowances, using only the row names and test counts in `ran`, not its times.
+ * A test that was added to a row costs that row's average.
  * @param {Costs} ran @param {Costs} table @param {Allowances} allowances
  * @returns {{ used: [group: string, seconds: number][], problems: string[] }}
  */
@@ -64,7 +65,7 @@ export function checkAllowances(ran, table, allowances) {
 
 /**
  * Replaces the rows of the parts that ran. Their times are scaled to the table's machine by the median ratio of the
- * rows that both have, so that measuring on a faster machine makes no room.
+ * rows that both have, so that measuring on a faster machine does not free up any allowance.
  * @param {Costs} ran @param {Costs} table @returns {Costs}
  */
 export function remeasured(ran, table) {

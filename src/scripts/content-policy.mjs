@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 
 /**
- * The policy for a page with these inline scripts. `own` names where its other files come from.
+ * Returns a policy that allows the inline scripts in `html`, and other files from the sources in `own`.
  * @param {string} html
  * @param {string} own
  * @returns {string}

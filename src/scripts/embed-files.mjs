@@ -62,5 +62,5 @@ async function builtInScenes() {
   return readBuiltIn();
 }
 
-/** A computed address keeps the module out of Vite's bundled configuration. @param {string} path relative to `src` */
+/** A computed URL keeps the module out of Vite's bundled configuration. @param {string} path relative to `src` */
 const importSource = (path) => import(pathToFileURL(join(root, 'src', path)).href);

@@ -8,12 +8,12 @@ import { root } from './project.mjs';
 import { readCatalog } from './languages.mjs';
 import { languageCodes } from './translation-files.mjs';
 
-/** By the language's code. @type {Map<string, string>} */
+/** Keyed by language code. @type {Map<string, string>} */
 const earlyFiles = new Map();
 
 let added = { markup: '', styles: '' };
 
-/** The built page with nothing of the first screen but its fonts. @param {string} html @returns {string} */
+/** Removes the first screen, except its fonts, from the built page. @param {string} html @returns {string} */
 export const withoutFirstScreen = (html) =>
   html
     .replace(added.markup, '')
@@ -112,7 +112,7 @@ export function stylesFor(css, code) {
 export const isDrawing = ({ moduleIds }) => moduleIds.some((id) => id.endsWith('.tsx'));
 
 /**
- * The scripts that have one of these modules, and all that they import.
+ * Returns the chunks that contain a root module, and all the chunks that they import.
  * @param {import('vite').Rolldown.OutputBundle} bundle
  * @param {(id: string) => boolean} isRoot
  */

@@ -5,7 +5,7 @@ import { basename } from 'node:path';
 
 const QUERY = /\?picture$/;
 
-/** A lossless WebP stores its width and height, each less one, in 14 bits. @param {Buffer} webp */
+/** A lossless WebP stores its width and height, each minus one, in 14 bits. @param {Buffer} webp */
 function sizeOf(webp) {
   const bits = webp.readUInt32LE(21);
   return { width: (bits & 0x3fff) + 1, height: ((bits >>> 14) & 0x3fff) + 1 };

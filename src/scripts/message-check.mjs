@@ -8,7 +8,7 @@ import { parseAst } from 'vite';
  * @typedef {import('@formatjs/icu-messageformat-parser').MessageFormatElement} Element
  */
 
-/** The functions that format a message, each with the tags that it knows. @type {Record<string, string[]>} */
+/** The functions that format a message, each with the tags that it supports. @type {Record<string, string[]>} */
 const FORMATTERS = {
   t: [],
   phrase: [],
@@ -38,7 +38,7 @@ const WORD_BESIDE_A_SPACE = /\p{L}{2} | \p{L}{2}/u;
 const calleeName = (node) => (node.type === 'CallExpression' ? node.callee.name : undefined);
 
 /**
- * `isConverted` also asks that all prose in the file is a message.
+ * Returns a file's messages and problems. If `isConverted` is set, prose outside a message is a problem too.
  * @param {string} path @param {string} source @param {boolean} isConverted
  * @returns {{ messages: string[], problems: Problem[] }}
  */
@@ -112,7 +112,7 @@ function isProse(node, isInUi) {
   return isInUi && /^\p{Lu}\p{Ll}+[.…?:]?$/u.test(text) && !KEY_NAME.test(text);
 }
 
-/** A literal that is compared with something is not shown either. @param {Node} node @returns {boolean} */
+/** Users never see a compared literal or the arguments of `TAKE_CODE`. @param {Node} node @returns {boolean} */
 const isForTheCode = (node) =>
   node.type === 'CallExpression'
     ? TAKE_CODE.test(node.callee.name ?? node.callee.property?.name ?? '')
@@ -124,7 +124,7 @@ const isConsoleLine = (node) =>
     ? CONSOLE_LINES.includes(node.key.name)
     : /^print[A-Z]/.test(node.id?.name ?? '');
 
-/** Where the code starts that follows an `// Untranslated:` comment. @param {string} source */
+/** Returns the offset of the code after each `// Untranslated:` comment. @param {string} source */
 function untranslatedOffsets(source) {
   const comments = source.matchAll(
     /\/\/ Untranslated: .*\n(?:\s*\/\/.*\n)*\s*|\{\/\* Untranslated: .*\*\/\}\s*/g,

@@ -67,8 +67,8 @@ const PARTS = {
 const DIVIDED = new Set(['soon', 'reports', 'explain', 'second', 'tools', 'lessons', 'compare']);
 
 /**
- * Returns the needs that each piece of a part serves. Small files compress badly, so the first screen has one piece for
- * all embeds.
+ * Returns the keys of `EMBED_NEEDS` for each chunk that a part is split into. Small files compress badly, so the first
+ * screen has one chunk for all embeds.
  * @param {string} part
  * @returns {string[][]}
  */
@@ -147,7 +147,7 @@ export function pageParts() {
   const parts = new Map();
   /** @type {(part: string, id: string) => boolean} */
   const has = (part, id) => parts.get(part)?.has(id) === true;
-  /** What each file imports statically. @type {Map<string, string[]>} */
+  /** The static imports of each file. @type {Map<string, string[]>} */
   const imports = new Map();
   return {
     name: 'page-parts',

@@ -60,7 +60,7 @@ function isInstalled() {
   );
 }
 
-/** Takes a program's output. Without one, the output goes where ours goes. @typedef {((text: string) => void) | undefined} Print */
+/** @typedef {((text: string) => void) | undefined} Print Receives a program's output, which otherwise goes to ours. */
 
 /**
  * Runs a program in the project's folder, and returns its exit code.
@@ -89,7 +89,7 @@ export function run(command, args, { env = {}, shell = false, print } = {}) {
 }
 
 /**
- * Runs an installed package's own program, the same way on every system.
+ * Runs an installed package's executable, the same way on every system.
  * @param {string} name the package, which is also the program's name unless `program` is given
  * @param {string[]} args
  * @param {{ env?: Record<string, string>, program?: string, print?: Print }} [options]

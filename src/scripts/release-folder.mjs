@@ -10,7 +10,7 @@ export const NAMES_FILE = `${TESTDATA}/public-names.txt`;
 const VERSION = /^(0|[1-9]\d*)\.(0|[1-9]\d*)\.(0|[1-9]\d*)$/;
 
 /**
- * Returns the reason why this version's folder must not be written, with the remedy, or null.
+ * Returns why this version's folder must not be written and how to fix that, or null if it may be written.
  * @param {string} version
  * @param {string} checkout
  * @returns {string | null}
@@ -35,7 +35,8 @@ export function folderProblem(version, checkout = '.') {
 }
 
 /**
- * The folder gets its name last, so that a failed or interrupted run cannot block the next one.
+ * Stores a release's samples and public names. The folder gets its final name last, so that a failed or interrupted run
+ * cannot block the next one.
  * @param {string} version
  * @param {{ files: Readonly<Record<string, string>>, names: readonly string[] }} release
  * @param {string} checkout

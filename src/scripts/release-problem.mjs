@@ -3,7 +3,8 @@
 export const NOTES = 'src/manual/releases.md';
 
 /**
- * Returns the reason for a refusal with its remedy, or null. The current version may be prepared again until it is committed.
+ * Returns why this version cannot be released and how to fix that, or null if it can.
+ * The current version may be prepared again until it is committed.
  * @param {string} version
  * @param {{ current: string, notes: string }} checkout
  * @returns {string | null}

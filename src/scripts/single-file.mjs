@@ -64,7 +64,7 @@ async function classicScript(entry) {
 }
 
 /**
- * A blob's address exists only once its text does, so two scripts cannot name each other.
+ * Rejects circular imports. A blob gets its URL only after its text is final, so two scripts cannot import each other.
  * @param {import('vite').Rolldown.OutputBundle} bundle
  */
 function refuseCircles(bundle) {

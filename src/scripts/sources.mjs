@@ -47,7 +47,7 @@ const ASSEMBLING = [
   'src/browser/worker/readers.ts',
 ];
 
-/** The sources that decide what a checkpoint holds and means. @returns {string[]} */
+/** Lists the source files that determine a checkpoint's contents and meaning. @returns {string[]} */
 export function engineSources() {
   const found = new Set(CHECKPOINTED);
   // Iterating over a `Set` also visits the items added during the loop.

@@ -8,8 +8,8 @@ import { quietly, runTool } from './project.mjs';
  * @typedef {object} Tool
  * @property {string} title
  * @property {() => boolean | Promise<boolean>} isThere
- * @property {string[]} packages Debian has the tool in these.
- * @property {() => Promise<void>} [download] This gets the tool on any other system.
+ * @property {string[]} packages The Debian packages that provide the tool.
+ * @property {() => Promise<void>} [download] Installs the tool on any other system.
  */
 
 /** @param {string} command @param {string[]} args @returns {boolean} */
@@ -48,7 +48,7 @@ export const TOOLS = {
 };
 
 /**
- * Installs a missing tool if this system allows it. `absent` means that it does not, and `failed` that it should have.
+ * Installs a missing tool if possible. Returns `absent` if this system does not allow that, or `failed` if the attempt fails.
  * @param {Tool} tool
  * @returns {Promise<'there' | 'absent' | 'failed'>}
  */

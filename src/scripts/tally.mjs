@@ -1,7 +1,7 @@
 // Counts test results, and formats the summary line that every test runner prints last.
 
 /**
- * `flaky` tests passed at a retry. `known` failures have a cause outside Loom, which that very run has shown.
+ * `flaky` tests passed on a retry. `known` failures are those that the run itself traced to a cause outside Loom.
  * @typedef {{ passed: number, failed: number, skipped: number, flaky: number, known: number }} Tally
  */
 
@@ -17,14 +17,14 @@ export function sum(...parts) {
 /** Whether any test ran. @param {Tally} tally */
 export const hasRun = ({ passed, failed, flaky, known }) => passed + failed + flaky + known > 0;
 
-/** A runner that ends badly has failed, whatever it counted. @param {Tally} tally @param {number} status */
+/** A nonzero exit status is a failure, whatever the runner counted. @param {Tally} tally @param {number} status */
 export const withStatus = (tally, status) =>
   status !== 0 && tally.failed === 0 ? sum(tally, { failed: 1 }) : tally;
 
 /** @param {Tally} tally */
 export const printTally = (tally) => KINDS.map((kind) => `${tally[kind]} ${kind}`).join(', ');
 
-/** Outside runners count only `passed` and `failed`. @param {string} line @returns {Tally} */
+/** External runners count only `passed` and `failed`. @param {string} line @returns {Tally} */
 export const parseTally = (line) =>
   sum(...KINDS.map((kind) => ({ [kind]: Number(RegExp(`(\\d+) ${kind}`).exec(line)?.[1] ?? 0) })));
 

@@ -5,8 +5,8 @@
  * @typedef {'types' | 'lint' | 'lint with types' | 'format' | 'dead code' | 'unit tests' | 'page tests' | 'other browsers'} StepName
  * @typedef {object} Plan
  * @property {Tier} tier
- * @property {StepName[][]} lanes Lanes run side by side, and the steps of one lane take turns.
- * @property {string[]} args What Vitest and Playwright get, such as a part of a file's path.
+ * @property {StepName[][]} lanes Lanes run in parallel, and the steps of one lane run in order.
+ * @property {string[]} args The arguments for Vitest and Playwright, such as part of a file's path.
  * @property {boolean} expectsTests Whether it is a failure if no test runs.
  */
 
@@ -30,7 +30,10 @@ const PARTS = {
   tour: () => ['other browsers'],
 };
 
-/** Without arguments the quick tier runs. A part or a filter reaches both. @param {string[]} words @returns {Plan | null} */
+/**
+ * Without arguments, only the quick tier runs. A part or a filter selects from both tiers.
+ * @param {string[]} words @returns {Plan | null}
+ */
 export function planTests(words) {
   const args = words.flatMap((word) => (word.startsWith('--tier=') ? word.split('=') : [word]));
   let tier = args.length === 0 ? 'quick' : 'all';

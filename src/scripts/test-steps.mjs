@@ -33,7 +33,7 @@ export const STEPS = {
   'other browsers': { isTest: true, run: runOtherBrowsers },
 };
 
-/** A check counts as one. @type {(...tool: Parameters<typeof runTool>) => Step} */
+/** Each check counts as one test in the tally. @type {(...tool: Parameters<typeof runTool>) => Step} */
 function check(name, args, options) {
   return {
     isTest: false,

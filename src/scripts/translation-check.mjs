@@ -7,7 +7,7 @@ import { parseMessage } from './message-check.mjs';
  * @typedef {Readonly<Record<string, string>>} Table
  */
 
-/** The elements, and all that are nested in them. @param {Element[]} elements @returns {Element[]} */
+/** Lists the elements and all their descendants. @param {Element[]} elements @returns {Element[]} */
 const flattened = (elements) =>
   elements.flatMap((element) => {
     if (element.type === TYPE.tag) return [element, ...flattened(element.children)];
@@ -68,14 +68,14 @@ export function messageProblem(english, translation, locale) {
   return form === undefined ? null : `has the plural form “${form}”, which ${locale} does not`;
 }
 
-/** The keys that no source has. @param {readonly string[]} sources @param {Table} table @returns {string[]} */
+/** Lists the keys that match no English text. @param {readonly string[]} sources @param {Table} table @returns {string[]} */
 export function outdatedIn(sources, table) {
   const current = new Set(sources);
   return Object.keys(table).filter((english) => !current.has(english));
 }
 
 /**
- * What is missing, outdated or wrong in a table of translations.
+ * Lists the missing, outdated and invalid entries in a table of translations.
  * @param {readonly string[]} sources
  * @param {Table} table
  * @param {(english: string, translation: string) => string | null} problemOf

@@ -1,12 +1,12 @@
-// The histories of the open cluster. (architecture.md#changing-history) Every change of history takes the same steps:
+// Manages the open cluster's histories (architecture.md#changing-history). Every change of history takes these steps:
 //
 // 1. The new history is replayed in memory, from the last checkpoint that it shares with the old one.
 // 2. One transaction stores both histories, and marks the new one as the next generation.
 // 3. The page draws the new history, which still runs in memory.
-// 4. Time stands still while that generation gets its disks. Then the old disks are deleted. If the disks are large and
+// 4. Time is paused while that generation's disks are written. Then the old disks are deleted. If the disks are large and
 //    differ little, the new history takes over the old generation instead (reuse-generation.ts).
 //
-// A refusal in the first two steps changes nothing. If the tab ends after them, the next tab finds the mark and
+// A refusal in the first two steps changes nothing. If the tab closes after them, the next tab finds the mark and
 // finishes the move.
 
 import { must } from '../../base/assert.ts';

@@ -1,13 +1,13 @@
-// `window.lab`: the page's end of the lab, always there. The same words as in scenes and on the command line. The page
-// keeps this promise (browser); the lab behind it is lab.ts.
+// Declares `window.lab`, the API that the page always exposes to scripts. It accepts the same console lines as lessons
+// and the command line. The `browser` folder implements it on top of lab.ts.
 //
 //   const { op } = await lab.run('put ann 43');             // { ok: true, kind: 'command', op: 4, … }
 //   await lab.until(`op(${op}).ended`, { within: '5s' });  // { met: true, … }
 //   (await lab.state()).clients.c1.ended.at(-1).outcome;
 //
 // Times are milliseconds of virtual time with up to three decimals, as on the screen; records and the state hold whole
-// microseconds. Nothing here throws for bad input: an answer says what is wrong and what to do. A live session goes on
-// while you look; in a stopped one, time stands still between awaited calls.
+// microseconds. Nothing here throws for bad input: the result says what is wrong and what to do. A live session keeps
+// running between awaited calls, whereas time in a stopped one does not advance.
 
 import type { Divergence } from '../recording/divergence.ts';
 import type { Refused } from '../verbs/refusals.ts';

@@ -1,4 +1,4 @@
-// One line of the console language, read: in the page, in scenes, on the command line and through `lab.run` it is the same.
+// Parses one line of the console language, which is the same in the page, lessons, the command line and `lab.run`.
 //
 //   line = [ client ":" ] word { argument } [ "&" ] [ "#" remark ]
 

@@ -1,5 +1,5 @@
-// What stands after the mark of a link: a version, data as deflated base64url, and a checksum. A part that is missing or
-// changed is noticed, because chats and mail cut long addresses off.
+// Encodes and decodes the part of a link after a prefix such as `#m=`: a version, the data and a checksum. Missing or
+// changed parts must be detected, because chat and mail programs truncate long URLs.
 //
 //   1.<canonical JSON, deflated, base64url>.<checksum>
 

@@ -1,5 +1,5 @@
-// A link to a moment: seed, cluster and every command up to it, in the fragment of an address. Nothing is stored
-// anywhere: opening it replays the same history, and its hash shows whether the replay matches.
+// Encodes a moment of a run as a link, whose fragment holds the seed, the cluster and every command so far. Nothing is
+// stored anywhere else: opening the link replays the same history, and its hash shows whether the replay matches.
 //
 //   #m=1.<the recording and the hash, as canonical JSON, deflated, base64url>.<checksum>
 

@@ -1,4 +1,4 @@
-// A script: a text file with the cluster first and console lines after it. Comments and empty lines are allowed.
+// Parses scripts: text files that describe a cluster and then list console lines. Comments and empty lines are allowed.
 //
 //   edition 2
 //   stores 5

@@ -5,7 +5,7 @@ import type { OperationEntry } from './operation-history.ts';
 import { checkLinearizable } from './linearizable.ts';
 
 /**
- * One operation a line: client, operation, arguments, call and end (`..` for none), and `fail` where it failed.
+ * Parses one operation per line: client, operation, arguments, start, end (`..` for none), and `fail` if it failed.
  *   c1 put 1      0 2        c1 put j=1   0 ..         c1 delete 0 2
  *   c1 get 1      3 4        c1 get -     3 4          (- is no value, the key is k unless it is named)
  *   c1 cas 1>2 ok 5 6        c1 cas 1>2 saw=3 5 6      c1 cas 1>2 5 ..

@@ -1,10 +1,10 @@
-// Which keys the surviving stores had when an unsafe recovery began. An empty Region in their place is no loss that the
-// judges excuse: the recovery threw that data away.
+// Tracks the keys that the surviving stores had when an unsafe recovery began. If an empty Region replaces them, the
+// recovery discarded that data, and the judges (invariant checkers) do not excuse the loss.
 //
 // The judges excuse a lost key in three cases:
-// - No survivor had it when the command was given.
+// - No survivor had it when the command was issued.
 // - A committed removal or a snapshot deleted it before the survivors reported.
-// - A survivor deleted it on hearing of its removal, and PD had restarted and never saw the failed stores fall silent.
+// - A survivor deleted it on learning of its removal, and PD had restarted and never saw the failed stores fall silent.
 
 import { storeNode, type NodeId, type RegionId, type StoreId } from '../../tikv/ids.ts';
 import { partsOutside, type Region } from '../../tikv/raftstore/region.ts';

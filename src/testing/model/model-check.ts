@@ -1,5 +1,5 @@
-// The model check by hand: the small profiles and the large ones, with the number of states.
-//   node src/scripts/run-entry.mjs src/testing/model/model-check.ts [small|large] [most states] [part of a name]
+// Runs the model check from the command line, on the small or large profiles, and prints the number of states.
+//   node src/scripts/run-entry.mjs src/testing/model/model-check.ts [small|large] [max states] [part of a name]
 
 import { LARGE, SMALL } from './plan.ts';
 import { search } from './search.ts';
