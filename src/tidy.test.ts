@@ -389,6 +389,21 @@ describe('names', () => {
     expect(everything.filter((path) => vague.test(path))).toEqual([]);
   });
 
+  test('an exported type name has one meaning', () => {
+    const homes = new Map<string, string[]>();
+    for (const path of everything.filter((each) => /\.tsx?$/.test(each) && !isTest(each)))
+      for (const [, name = ''] of read(path).matchAll(/^export (?:type|interface|class) (\w+)/gm))
+        homes.set(name, [...(homes.get(name) ?? []), path]);
+    expect([...homes].filter(([, paths]) => paths.length > 1)).toEqual([]);
+  });
+
+  test('a component does not share its file name with a model', () => {
+    const modelFloors = /^src\/(ui|projections|schedules|experiments|grading|scenes|puzzles)\//;
+    const code = sources.filter((path) => modelFloors.test(path) && !isTest(path));
+    const models = new Set(code.filter((path) => path.endsWith('.ts')).map(stemOf));
+    expect(code.filter((path) => path.endsWith('.tsx') && models.has(stemOf(path)))).toEqual([]);
+  });
+
   test("an event's prefix is the folder that declares it", () => {
     const chapters = sources.filter((path) => /^src\/tikv\/.*\/event\.ts$/.test(path));
     const misplaced = chapters.flatMap((path) => {

@@ -8,6 +8,7 @@ import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { nextStep, previousStep, takeAction } from '../../actions/lesson/scene-player.ts';
 import type { SceneState } from '../../state/lesson/scene-store.ts';
+import { actionIcon } from '../../state/lesson/action-icon.ts';
 import { actionAwaited } from '../../state/lesson/step-action.ts';
 import { LessonEnd } from './lesson-end.tsx';
 
@@ -66,7 +67,7 @@ export function LessonButtons({ state, isQuiet }: { state: SceneState; isQuiet: 
           aria-disabled={isBusy}
           onClick={isBusy ? undefined : action ? takeAction : nextStep}
         >
-          {action && <Icon name={action.icon} size={22} />}
+          {action && <Icon name={actionIcon(action.step)} size={22} />}
           <strong>
             {action?.label ?? (isQuestionNext && !isBusy ? t('Next question') : t('Next'))}
           </strong>

@@ -13,6 +13,7 @@ import { type Box, type Point } from '../../drawing/geometry.ts';
 import { routeNow, useRoute } from '../../navigation/navigate.ts';
 import { useIsPast } from '../../state/cluster/live.ts';
 import { tryShown, useScene } from '../../state/lesson/scene-store.ts';
+import { actionIcon } from '../../state/lesson/action-icon.ts';
 import { actionAwaited, type ShownAction } from '../../state/lesson/step-action.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import {
@@ -45,7 +46,7 @@ interface Places {
 }
 
 /** Set `isAlone` if the screen has no other button for the action. This one then stays even if its target is not drawn. */
-function Target({ label, icon, on, isAlone }: ShownAction & { readonly isAlone: boolean }) {
+function Target({ label, step, on, isAlone }: ShownAction & { readonly isAlone: boolean }) {
   const ref = useRef<HTMLDivElement>(null);
   const [{ ring, button }, setPlaces] = useState<Places>({ ring: null, button: null });
   useLayoutEffect(() => {
@@ -68,7 +69,7 @@ function Target({ label, icon, on, isAlone }: ShownAction & { readonly isAlone: 
         style={button ? { left: button.x, top: button.y } : { visibility: 'hidden' }}
         onClick={act}
       >
-        <Icon name={icon} />
+        <Icon name={actionIcon(step)} />
         {label}
       </button>
     </div>
