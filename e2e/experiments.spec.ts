@@ -229,8 +229,8 @@ test.describe('on a phone', () => {
     expect(after).toEqual(expect.arrayContaining(before));
     expect(new Set(after).size).toBe(after.length);
 
-    const shelf = must(await chartOn(page).getByText('Yes').boundingBox(), 'the shelf');
-    await page.touchscreen.tap(shelf.x + 50, shelf.y + shelf.height);
+    const historyStore = must(await chartOn(page).getByText('Yes').boundingBox(), 'the shelf');
+    await page.touchscreen.tap(historyStore.x + 50, historyStore.y + historyStore.height);
     await button(page, 'Watch this run').tap();
     await button(page, 'Back to the chart').tap();
     await expect(button(page, 'Continue')).toBeVisible();

@@ -30,7 +30,7 @@ const FOR_DEVELOPERS = ['assert', 'must', 'newRng'];
 /** In `lab`, these properties of a verb hold console lines. */
 const CONSOLE_LINES = ['usage', 'example', 'before'];
 /** These calls take the name of an export, a selector or a media query. */
-const TAKE_CODE = /^(?:later|soon|matchMedia|querySelector(?:All)?|closest|matches)$/;
+const TAKE_CODE = /^(?:lazily|deferred|matchMedia|querySelector(?:All)?|closest|matches)$/;
 const FUNCTIONS = ['ArrowFunctionExpression', 'FunctionExpression', 'FunctionDeclaration'];
 const WORD_BESIDE_A_SPACE = /\p{L}{2} | \p{L}{2}/u;
 

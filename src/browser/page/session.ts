@@ -59,7 +59,7 @@ async function replaceEnded(
     const reason = await conductor.ended;
     if (signal.aborted) return;
     const { phase, cluster } = session.state();
-    const soon =
+    const deferred =
       replacedMs !== null &&
       (phase.name !== 'running' || performance.now() - replacedMs < AGAIN_MS);
     caller.disconnect(crashFallbacks(endedWords()), new Error(endedWords()));
@@ -70,7 +70,7 @@ async function replaceEnded(
         ? { traffic: { seed: cluster.seed, last: cluster.id } }
         : { first: cluster ?? request.first }),
       cluster: cluster?.id ?? null,
-      stopped: soon ? reason : null,
+      stopped: deferred ? reason : null,
     });
     conductor = await startConductor();
     replacedMs = performance.now();

@@ -72,7 +72,7 @@ interface Cluster extends ReplayContext {
 
 /** Where the open cluster keeps its histories and disks. */
 interface HistoryStorage {
-  readonly shelf: WithStorage;
+  readonly historyStore: WithStorage;
   entry(): ClusterEntry;
   /** Null if nothing is stored. */
   session(): SessionDb | null;
@@ -92,7 +92,7 @@ export class ClusterHistories extends Histories<ReplayedDraft> {
   constructor(cluster: Cluster, storage: HistoryStorage) {
     const moves = new HistoryMover(cluster, storage);
     super({
-      shelf: storage.shelf,
+      historyStore: storage.historyStore,
       generations: () => {
         const { generation, last } = moves.entering ?? storage.entry();
         return { live: generation, next: last + 1 };
@@ -279,11 +279,11 @@ class HistoryMover {
     if (cluster.running !== running) return;
     const environment = cluster.surroundings(replay.readers);
     if (reuse === null) return this.#moveToNext(running, session, replay, environment);
-    const { shelf } = this.#keeping;
-    await overwriteGeneration({ entry, session }, reuse, { conductor, shelf }, environment);
+    const { historyStore } = this.#keeping;
+    await overwriteGeneration({ entry, session }, reuse, { conductor, historyStore }, environment);
     if (cluster.running !== running) return;
     const { last } = nextGeneration(entry);
-    await reassignGeneration(shelf, last, entry.generation);
+    await reassignGeneration(historyStore, last, entry.generation);
     this.entering = null;
     // The unused number is in the new history's key, so it counts as used.
     await this.#keeping.keep({ ...this.#keeping.entry(), last });

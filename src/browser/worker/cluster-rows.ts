@@ -8,17 +8,17 @@ import { savedHistoryRows } from './saved-histories.ts';
 
 interface Listing {
   readonly isStored: boolean;
-  readonly shelf: (id: string) => WithStorage;
+  readonly historyStore: (id: string) => WithStorage;
   readonly open: (id: string) => ClusterRow['open'];
 }
 
 export async function listClusters(
   entries: readonly ClusterEntry[],
-  { isStored, shelf, open }: Listing,
+  { isStored, historyStore, open }: Listing,
 ): ReturnType<Clusters['list']> {
   const clusters: ClusterRow[] = [];
   for (const entry of entries) {
-    const histories = await savedHistoryRows(shelf(entry.id));
+    const histories = await savedHistoryRows(historyStore(entry.id));
     clusters.push({
       ...infoOf(entry),
       bytes: isStored ? await sizeUnder(`loom/${entry.id}/`) : null,

@@ -137,7 +137,7 @@ test('the list counts the stores that a cluster has now', async () => {
 test('without storage, starting over keeps the old run as a history', async () => {
   const { room, desk, open } = newTab();
   await open('There is no storage.');
-  await room.loadSoon();
+  await room.loadDeferred();
   for (const line of ['wait 2s', 'put ann 1', 'wait 1s'])
     await runLine(must(room.running, 'a cluster').lab, line);
   const commands = () => room.running?.lab.conductor.recording().commands;

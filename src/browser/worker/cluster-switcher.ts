@@ -2,7 +2,7 @@
 // thread, one call at a time. (determinism.md#reloads, #one-owner)
 
 import { must } from '../../base/assert.ts';
-import { listHistories, type History, nothingToUndo } from '../../lab/histories/history.ts';
+import { type History, nothingToUndo } from '../../lab/histories/history.ts';
 import type { Divergence } from '../../lab/recording/divergence.ts';
 import type { LinkedMoment } from '../../lab/recording/moment-link.ts';
 import type { ImportAnswer } from '../../lab/client/page-api.ts';
@@ -35,6 +35,7 @@ import {
   discardUnstarted,
   purgeDeleted,
 } from './deleted-clusters.ts';
+import { HistoriesLoader } from './histories-loader.ts';
 import { listClusters } from './cluster-rows.ts';
 import {
   RerunEnded,
@@ -83,7 +84,7 @@ export class ClusterSwitcher {
   readonly #locks: ClusterLocks;
   /** The list of stored clusters, or null if the page runs in memory only. */
   #list: ClusterList | null = null;
-  #shelf = storedHistories;
+  #historyStore = storedHistories;
   /** The cluster that the page has selected, even if it could not be opened. */
   #entry: ClusterEntry | null = null;
   /** The id of the last cluster that was shown outside the Traffic screen. Leaving Traffic returns to it. */
@@ -91,7 +92,7 @@ export class ClusterSwitcher {
   /** If there is no storage, this keeps the recording of each cluster that the page has switched away from. */
   readonly #parked = new Map<string, readonly [ClusterEntry, Recording]>();
   #held: ClusterResources | null = null;
-  #histories: { readonly id: string; readonly of: ClusterHistories } | null = null;
+  readonly #histories: HistoriesLoader;
   /** Reopens the cluster that the last call to `#instead` replaced. */
   #back = (): Promise<void> => this.#openRecent();
   /** The plan for the cluster to create if none exists yet. */
@@ -107,6 +108,12 @@ export class ClusterSwitcher {
   constructor(cluster: RunningCluster, locks: Locks, locksAfterLoss: Locks = locks) {
     this.#cluster = cluster;
     this.#locks = new ClusterLocks(locks, locksAfterLoss);
+    this.#histories = new HistoriesLoader(cluster, {
+      entry: () => this.#entry,
+      historyStore: (id) => this.#historyStore(id),
+      session: () => this.#held?.session ?? null,
+      keep: (entry) => this.#keep(entry),
+    });
   }
 
   /**
@@ -226,7 +233,7 @@ export class ClusterSwitcher {
         const reconnect = (): Promise<SessionDb> => this.#reconnect(entry);
         const keep = (next: ClusterEntry): Promise<void> => this.#keep(next);
         await running.lab.serve(async () => {
-          const { storeAgain } = await cluster.loadSoon();
+          const { storeAgain } = await cluster.loadDeferred();
           await storeAgain(cluster, running, { entry, reconnect, keep });
         });
         // The lock may have been lost along with the databases, so claim it again.
@@ -359,7 +366,11 @@ export class ClusterSwitcher {
           },
           flip: () => this.#flip(home, next),
         };
-        const move = { shelf: this.#shelf(entry.id), from: home, generation: next.generation };
+        const move = {
+          historyStore: this.#historyStore(entry.id),
+          from: home,
+          generation: next.generation,
+        };
         if (!(await finishMove(this.#cluster, move, freshStart)))
           await this.#cluster.reopen(entry, home, freshStart);
         if (entry.isTraffic || entry.resumesTraffic)
@@ -414,10 +425,10 @@ export class ClusterSwitcher {
     this.#release();
     this.#watch.clear();
     this.#interruptions.clear();
-    this.#histories = null;
+    this.#histories.reset();
     this.#list?.close();
     this.#list = null;
-    this.#shelf = memoryHistoryStores();
+    this.#historyStore = memoryHistoryStores();
     this.#cluster.set({ storage: { kind: 'memory', reason }, host: 'one', deleted: null });
   }
 
@@ -441,7 +452,7 @@ export class ClusterSwitcher {
       isHeld?.(id) === true && !(this.#held !== null && this.#entry?.id === id);
     return listClusters(await this.#entries(), {
       isStored: this.#list !== null,
-      shelf: this.#shelf,
+      historyStore: this.#historyStore,
       open: (id) => (this.#isHere(id) ? 'here' : isElsewhere(id) ? 'elsewhere' : 'no'),
     });
   }
@@ -657,7 +668,7 @@ export class ClusterSwitcher {
     }
     const begin = () =>
       this.#hold(entry, async (home) => {
-        await cancelMove(this.#shelf(entry.id), next.generation);
+        await cancelMove(this.#historyStore(entry.id), next.generation);
         await retireGenerations(home.session, entry);
         const empty = { ...home, entry: next };
         const plan = freshPlan(entry, this.#cluster.edition);
@@ -689,8 +700,13 @@ export class ClusterSwitcher {
     const entry = await entryForRecording(opened.recording, name, this.#list);
     const found: { differs?: Divergence } = {};
     const start = async (home: StoredCluster | null): Promise<void> => {
-      const place = { cluster: this.#cluster, shelf: this.#shelf(entry.id), id: entry.id, home };
-      const { startRecording } = await this.#cluster.loadSoon();
+      const place = {
+        cluster: this.#cluster,
+        historyStore: this.#historyStore(entry.id),
+        id: entry.id,
+        home,
+      };
+      const { startRecording } = await this.#cluster.loadDeferred();
       const differs = await startRecording(opened, from, place);
       if (differs !== null) found.differs = differs;
     };
@@ -713,45 +729,20 @@ export class ClusterSwitcher {
   }
 
   history(id: string, key: string): ReturnType<Clusters['history']> {
-    return historyText(this.#shelf(id), key);
+    return historyText(this.#historyStore(id), key);
   }
 
   async removeHistory(id: string, key: string): Promise<Done> {
     const entry = this.#entry?.id === id ? this.#entry : await this.#list?.get(id);
-    return entry ? removeSavedHistory(this.#shelf(id), key, entry) : DONE;
+    return entry ? removeSavedHistory(this.#historyStore(id), key, entry) : DONE;
   }
 
-  /** The running cluster's histories. Null if no cluster is running, or if `deferred-code.ts` has not loaded yet. */
   get histories(): ClusterHistories | null {
-    const id = this.#entry?.id;
-    const { running, soon } = this.#cluster;
-    if (id === undefined || running === null || soon === null) return null;
-    if (this.#histories?.id === id) return this.#histories.of;
-    const of = new soon.ClusterHistories(this.#cluster, {
-      shelf: this.#shelf(id),
-      entry: () => must(this.#entry, 'an open cluster'),
-      session: () => this.#held?.session ?? null,
-      keep: (entry) => this.#keep(entry),
-    });
-    this.#histories = { id, of };
-    return of;
+    return this.#histories.loaded;
   }
 
-  /**
-   * Lists the open cluster's histories. It also works before `deferred-code.ts` has loaded, because the first screen's
-   * cluster starts without that code.
-   */
-  async listHistories(): Promise<History[]> {
-    if (this.histories !== null) return this.histories.list();
-    const { running } = this.#cluster;
-    if (this.#entry === null || running === null) return [];
-    const { id, generation, last } = this.#entry;
-    return listHistories({
-      shelf: this.#shelf(id),
-      generations: () => ({ live: generation, next: last + 1 }),
-      conductor: () => running.lab.conductor,
-      date: Date.now,
-    });
+  listHistories(): Promise<History[]> {
+    return this.#histories.list();
   }
 
   /**

@@ -157,18 +157,20 @@ class ConductorService {
     const name = call === 'program.start' ? (args[1] as ProgramCall).type : call;
     const isLazy = ['run', 'inside', 'histories.actAt'].includes(name) || !(call in this.calls);
     if (isLazy && this.#later === null) return this.#loadRest();
-    const { running, soon } = this.#cluster;
+    const { running, deferred } = this.#cluster;
     const isDeferred = needsDeferredCode(call, args) || running?.judging.needsJudges === true;
-    return isDeferred && soon === null ? this.#cluster.loadSoon().then(() => undefined) : null;
+    return isDeferred && deferred === null
+      ? this.#cluster.loadDeferred().then(() => undefined)
+      : null;
   }
 
   /** The deferred code, for calls that `prepare` has made wait for it. */
-  get #soon() {
-    return must(this.#cluster.soon, 'the code that this call needs');
+  get #deferred() {
+    return must(this.#cluster.deferred, 'the code that this call needs');
   }
 
   async #loadRest(): Promise<void> {
-    const [code] = await Promise.all([import('./lazy-code.ts'), this.#cluster.loadSoon()]);
+    const [code] = await Promise.all([import('./lazy-code.ts'), this.#cluster.loadDeferred()]);
     if (this.#later === null) Object.assign(this.calls, code.replayTable());
     this.#later = code;
   }
@@ -290,7 +292,7 @@ class ConductorService {
       idle: () => this.#cluster.running?.lab.idle() ?? { idle: false, why: notRunning() },
       link: async (past) => {
         const { lab } = await this.#opened();
-        return past === null ? this.#soon.linkToNow(lab) : this.#soon.linkToPast(lab, past);
+        return past === null ? this.#deferred.linkToNow(lab) : this.#deferred.linkToPast(lab, past);
       },
       openLink: (link) => this.#openLink(link),
       export: () => this.#export(),
@@ -304,7 +306,7 @@ class ConductorService {
 
   /** This outlives a cluster, because closing one ends the program's waits with results that must still be delivered. */
   get #program(): ProgramCalls {
-    return (this.#programCalls ??= new this.#soon.ProgramCalls());
+    return (this.#programCalls ??= new this.#deferred.ProgramCalls());
   }
 
   async #startCall(id: number, call: ProgramCall): Promise<ProgramProgress> {
@@ -553,7 +555,7 @@ class ConductorService {
     const request =
       problem === null ? asked : { ...asked, first: { ...asked.first, settings: {} } };
     const read =
-      request.link === null ? null : (await this.#cluster.loadSoon()).readLink(request.link);
+      request.link === null ? null : (await this.#cluster.loadDeferred()).readLink(request.link);
     const done = await this.#switcher.begin(request, read?.ok === true ? read.moment : null);
     if (request.feed !== undefined) await this.#meet(request.feed, request);
     if (problem !== null) this.#cluster.notice({ kind: 'link-refused', reason: problem });
@@ -580,7 +582,7 @@ class ConductorService {
   }
 
   async #openLink(link: string): Promise<Done> {
-    const read = this.#soon.readLink(link);
+    const read = this.#deferred.readLink(link);
     const done = read.ok ? await this.#inPlace(() => this.#switcher.openMoment(read.moment)) : read;
     if (!done.ok) this.#cluster.notice({ kind: 'link-refused', reason: done.reason });
     return done.ok ? { ok: true } : done;

@@ -78,10 +78,10 @@ export const historySummary = (
 });
 
 export const saveHistory = (
-  shelf: WithStorage,
+  historyStore: WithStorage,
   history: StoredHistory,
   text: string,
-): Promise<void> => shelf('write', (open) => open.put(history, text));
+): Promise<void> => historyStore('write', (open) => open.put(history, text));
 
 const unreadable = (key: string, problem: string): StoredHistory => ({
   key,
@@ -127,26 +127,32 @@ export async function retireGenerations(session: SessionDb, entry: ClusterEntry)
 async function archiveGeneration(home: StoredCluster): Promise<void> {
   const { id, generation } = home.entry;
   const key = `generation-${generation}`;
-  const shelf = storedHistories(id);
+  const historyStore = storedHistories(id);
   const read = await readStored(home).catch((error: unknown) => {
     if (!(error instanceof DamagedData)) throw error;
     return refuse(error.what, 'damaged-data');
   });
   if (read.ok) {
     const recording = recordingOf(read.stored);
-    const row = (await savedHistoryRows(shelf)).find((each) => each.generation === generation);
+    const row = (await savedHistoryRows(historyStore)).find(
+      (each) => each.generation === generation,
+    );
     if (row !== undefined && row.kind !== 'unreadable') {
       const isBehind = row.commands < recording.commands.length || row.until < read.stored.clock.at;
-      if (isBehind) await shelf('write', (open) => putRecording(open, row, recording, null));
+      if (isBehind) await historyStore('write', (open) => putRecording(open, row, recording, null));
       return;
     }
     // Without commands or disks to begin with, starting over gives the same history again.
     if (recording.commands.length === 0 && recording.base === undefined) return;
-    return saveHistory(shelf, historySummary(key, 'earlier', recording), writeRecording(recording));
+    return saveHistory(
+      historyStore,
+      historySummary(key, 'earlier', recording),
+      writeRecording(recording),
+    );
   }
   const prefixes = prefixesOf(home.entry);
   const isRetired = (await databasesUnder(...prefixes)).length === 0;
   if (isRetired && !(await home.session.has(generation))) return;
   const dump = await dumpUnder(home.session.name, ...prefixes);
-  return saveHistory(shelf, unreadable(key, read.reason), dump);
+  return saveHistory(historyStore, unreadable(key, read.reason), dump);
 }

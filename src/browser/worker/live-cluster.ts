@@ -291,9 +291,9 @@ export async function startNew(
  * Takes savepoints of a conductor that runs in memory. Unless `soon` is set, it first runs as far as two checkpoints may
  * be apart, so that a short replay does not wait for any.
  */
-export function savepointHook(hosts: MemoryHosts, environment: ClusterEnv, soon = true) {
+export function savepointHook(hosts: MemoryHosts, environment: ClusterEnv, deferred = true) {
   const { savepoints, followers, checkpointEvery: every, wallMs } = environment;
-  const last = (savepoints.newest?.records ?? 0) + (soon ? 0 : every);
+  const last = (savepoints.newest?.records ?? 0) + (deferred ? 0 : every);
   const schedule = new CheckpointSchedule({ last, every, wallMs });
   const take = (conductor: Conductor): Promise<void> =>
     savepoints.take(conductor, hosts, followers);

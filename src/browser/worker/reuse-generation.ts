@@ -43,12 +43,15 @@ export async function planReuse(disks: NamedDisks): Promise<Reuse | null> {
 export async function overwriteGeneration(
   home: StoredCluster,
   { kept, writes }: Reuse,
-  { conductor, shelf }: { readonly conductor: Conductor; readonly shelf: WithStorage },
+  {
+    conductor,
+    historyStore,
+  }: { readonly conductor: Conductor; readonly historyStore: WithStorage },
   { build, onFilling }: Pick<ClusterEnv, 'build' | 'onFilling'>,
 ): Promise<void> {
   const { entry } = home;
   // Otherwise the next tab could mistake the new recording for a later part of the old history.
-  await reassignGeneration(shelf, entry.generation, null);
+  await reassignGeneration(historyStore, entry.generation, null);
   // Use the log so that all disks change atomically. A user who skips the next tab's replay continues from them.
   const log = await replaceLog(entry, conductor.stand, writes);
   await clearGeneration(entry, [log, ...kept]);

@@ -79,7 +79,7 @@ export class RunningCluster {
   historyLines: LabCore['histories'] = null;
   onInterrupted: ClusterEnv['onInterrupted'] = () => undefined;
   /** The deferred code, or null until it has loaded. */
-  soon: typeof soonCode | null = null;
+  deferred: typeof soonCode | null = null;
   /** The position at which each parked cluster was left, by id. The rest of its state is in its databases. */
   readonly left = new Map<string, ParkedPosition & Pick<ClusterEntry, 'generation'>>();
   #state = STARTING;
@@ -142,8 +142,8 @@ export class RunningCluster {
     for (const { id, kind } of this.#state.notices) if (kinds.includes(kind)) this.dismiss(id);
   }
 
-  async loadSoon(): Promise<typeof soonCode> {
-    return (this.soon ??= await import('./deferred-code.ts'));
+  async loadDeferred(): Promise<typeof soonCode> {
+    return (this.deferred ??= await import('./deferred-code.ts'));
   }
 
   /**
@@ -154,7 +154,7 @@ export class RunningCluster {
     start: (surroundings: ClusterEnv) => Promise<LiveCluster>,
     follow: (live: LiveCluster) => Playback | null = () => null,
   ): Promise<void> {
-    await this.loadSoon();
+    await this.loadDeferred();
     return this.runAtOnce(start, follow);
   }
 
@@ -223,10 +223,10 @@ export class RunningCluster {
       if (linking !== null) return reportThrottled(() => this.set({ linking }));
       return this.set({ linking });
     };
-    const parts = () => must(this.soon, 'the code for conditions');
+    const parts = () => must(this.deferred, 'the code for conditions');
     const lab = new LabCore({ loom, build, onLinking, paced: true }, parts);
     lab.histories = this.historyLines;
-    const judging = new Judging(() => this.soon && new this.soon.InvariantMonitor());
+    const judging = new Judging(() => this.deferred && new this.deferred.InvariantMonitor());
     return new Readers(lab, savepoints, judging);
   }
 
@@ -386,7 +386,7 @@ export class RunningCluster {
       startFromDisks,
       withoutRecording,
       withRecoveredPd,
-    } = await this.loadSoon();
+    } = await this.loadDeferred();
     const read = await readStored(home);
     const known = read.ok
       ? read.stored
@@ -431,7 +431,7 @@ export class RunningCluster {
 
   /** Tries to recover data that the disks alone cannot provide, by replaying the whole history. */
   async #fromHistory(stored: StoredSession, nextGeneration: NextGeneration): Promise<boolean> {
-    const { divergenceOf } = await this.loadSoon();
+    const { divergenceOf } = await this.loadDeferred();
     const recording = recordingOf(stored);
     const mustFit = (rebased: RebaseResult): void => {
       if (divergenceOf(rebased, null) !== null)
@@ -453,7 +453,7 @@ export class RunningCluster {
     home: StoredCluster,
     found: ReloadState,
   ): Promise<{ readonly why: NewHistoryReason; readonly reason: string | null } | null> {
-    const { isUnchangedSinceParked, restartCluster } = await this.loadSoon();
+    const { isUnchangedSinceParked, restartCluster } = await this.loadDeferred();
     const { stored, checkpoint } = found;
     const { build } = this.#options;
     let reason = '';

@@ -30,7 +30,7 @@ export const storedHistories =
     const change = database.transaction(STORES, mode === 'write' ? 'readwrite' : 'readonly');
     const rows = change.objectStore('histories');
     const texts = change.objectStore('texts');
-    const shelf: HistoryStorage = {
+    const historyStore: HistoryStorage = {
       rows: () => rows.getAll() as Promise<StoredHistory[]>,
       async text(key) {
         const text: unknown = await texts.get(key);
@@ -43,7 +43,7 @@ export const storedHistories =
         await Promise.all([rows.delete?.(key), texts.delete?.(key)]);
       },
     };
-    const working = work(shelf).catch((error: unknown) => {
+    const working = work(historyStore).catch((error: unknown) => {
       // Half of a change must not be committed. A transaction that failed by itself has already ended.
       if (change.error === null) change.abort();
       throw error;
@@ -56,35 +56,35 @@ export const storedHistories =
 export function memoryHistoryStores(): (cluster: string) => WithStorage {
   const stores = new Map<string, WithStorage>();
   return (cluster) => {
-    const shelf = stores.get(cluster) ?? memoryStorage();
-    stores.set(cluster, shelf);
+    const historyStore = stores.get(cluster) ?? memoryStorage();
+    stores.set(cluster, historyStore);
     // Keep the previous cluster's histories too, because it is reopened if this one fails to open.
     for (const old of [...stores.keys()].slice(0, -2)) stores.delete(old);
-    return shelf;
+    return historyStore;
   };
 }
 
 /** A damaged database counts as empty, so that it never prevents a cluster from opening. */
-export const savedHistoryRows = (shelf: WithStorage): Promise<NumberedHistory[]> =>
-  shelf('read', numberedRows).catch(() => []);
+export const savedHistoryRows = (historyStore: WithStorage): Promise<NumberedHistory[]> =>
+  historyStore('read', numberedRows).catch(() => []);
 
 /** Moves the history in generation `from` to generation `to`, or to no generation if `to` is null. */
 export const reassignGeneration = (
-  shelf: WithStorage,
+  historyStore: WithStorage,
   from: number,
   to: number | null,
 ): Promise<void> =>
-  shelf('write', async (open) => {
+  historyStore('write', async (open) => {
     for (const { generation, ...row } of await numberedRows(open))
       if (generation === from) await open.put(to === null ? row : { ...row, generation: to });
   });
 
 /** A history as the text of a file: its whole recording, or a dump if it is unreadable. */
 export const historyText = (
-  shelf: WithStorage,
+  historyStore: WithStorage,
   key: string,
 ): Promise<Read<{ readonly text: string }>> =>
-  shelf('read', async (open) => {
+  historyStore('read', async (open) => {
     const row = (await open.rows()).find((each) => each.key === key);
     const text = await open.text(key);
     if (row === undefined || text === null)
@@ -95,11 +95,11 @@ export const historyText = (
 
 /** Deletes a history, unless the cluster runs it or is about to. */
 export const removeSavedHistory = (
-  shelf: WithStorage,
+  historyStore: WithStorage,
   key: string,
   { generation, last }: ClusterEntry,
 ): Promise<Read<unknown>> =>
-  shelf('write', async (open) => {
+  historyStore('write', async (open) => {
     const its = (await open.rows()).find((row) => row.key === key)?.generation;
     if (its === generation || its === last + 1) return historyIsLive();
     await removeFrom(open, key);

@@ -31,7 +31,7 @@ interface ImportTarget {
     ): Promise<void>;
     notice(facts: Omit<Extract<Notice, { divergence: Divergence }>, 'id'>): void;
   };
-  readonly shelf: WithStorage;
+  readonly historyStore: WithStorage;
   readonly id: string;
   /** Null if nothing is stored. */
   readonly home: StoredCluster | null;
@@ -65,12 +65,12 @@ export async function startRecording(
 async function compare(
   { recording, hash, build }: ImportedRecording,
   fitted: RebaseCheck,
-  { cluster, shelf, id }: ImportTarget,
+  { cluster, historyStore, id }: ImportTarget,
 ): Promise<Divergence | null> {
   const divergence = divergenceOf(fitted, hash);
   if (divergence === null) return null;
   await saveHistory(
-    shelf,
+    historyStore,
     historySummary(ORIGINAL, 'original', recording),
     writeRecording(recording, hash),
   );

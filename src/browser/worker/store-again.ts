@@ -98,11 +98,11 @@ async function replay(cluster: Cluster, running: ActiveCluster): Promise<Backgro
  * already points there.
  */
 async function leaveGeneration(entry: ClusterEntry, session: SessionDb): Promise<void> {
-  const shelf = storedHistories(entry.id);
-  const rows = await savedHistoryRows(shelf);
+  const historyStore = storedHistories(entry.id);
+  const rows = await savedHistoryRows(historyStore);
   const { generation } = nextGeneration(entry);
   const live = rows.find((row) => row.generation === entry.generation);
   if (live !== undefined && rows.every((row) => row.generation !== generation))
-    await shelf('write', (open) => open.put({ ...live, generation }));
+    await historyStore('write', (open) => open.put({ ...live, generation }));
   await dropGeneration({ entry, session });
 }

@@ -11,7 +11,7 @@ import type { NextGeneration, RunningCluster } from './running-cluster.ts';
 import { RerunEnded } from './switch-refusals.ts';
 
 interface Move {
-  readonly shelf: WithStorage;
+  readonly historyStore: WithStorage;
   readonly from: StoredCluster;
   readonly generation: number;
 }
@@ -19,10 +19,10 @@ interface Move {
 /** True if the cluster now runs in `generation`. Otherwise it stays in its old history, and the new one is kept. */
 export async function finishMove(
   cluster: RunningCluster,
-  { shelf, from, generation }: Move,
+  { historyStore, from, generation }: Move,
   { prepare, flip }: NextGeneration,
 ): Promise<boolean> {
-  const rows = await savedHistoryRows(shelf);
+  const rows = await savedHistoryRows(historyStore);
   const row = rows.find((each) => each.generation === generation);
   if (row === undefined) return false;
   const complete = async (): Promise<void> => {
@@ -31,7 +31,7 @@ export async function finishMove(
     await flip();
   };
   try {
-    const read = await shelf('read', (open) => recordingOn(open, row.key));
+    const read = await historyStore('read', (open) => recordingOn(open, row.key));
     if (read.ok) {
       const home = await prepare();
       await cluster.run((environment) =>
@@ -42,12 +42,14 @@ export async function finishMove(
   } catch (error) {
     if (error instanceof RerunEnded && error.instead === 'other') throw error;
   }
-  await cancelMove(shelf, generation);
+  await cancelMove(historyStore, generation);
   return false;
 }
 
 /** Frees the generation's number for another use. */
-export async function cancelMove(shelf: WithStorage, generation: number): Promise<void> {
-  const isMarked = (await savedHistoryRows(shelf)).some((row) => row.generation === generation);
-  if (isMarked) await reassignGeneration(shelf, generation, null);
+export async function cancelMove(historyStore: WithStorage, generation: number): Promise<void> {
+  const isMarked = (await savedHistoryRows(historyStore)).some(
+    (row) => row.generation === generation,
+  );
+  if (isMarked) await reassignGeneration(historyStore, generation, null);
 }

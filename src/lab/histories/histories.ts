@@ -102,12 +102,12 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
    */
   async store(always = false): Promise<void> {
     const { live } = this.#host.generations();
-    const rows = await this.#host.shelf('read', numberedRows);
+    const rows = await this.#host.historyStore('read', numberedRows);
     const row = always
       ? liveRow(this.#host, rows)
       : rows.find(({ generation }) => generation === live);
     if (row !== undefined)
-      await this.#host.shelf('write', (storage) => this.#storeLive(storage, row));
+      await this.#host.historyStore('write', (storage) => this.#storeLive(storage, row));
   }
 
   /** Creates a separate copy of the cluster by replaying the live history up to `cut`. */
@@ -197,7 +197,7 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
         dropped,
       };
     };
-    return draft.enter(() => this.#host.shelf('write', store));
+    return draft.enter(() => this.#host.historyStore('write', store));
   }
 
   /** Begins a new history at a past moment. */
@@ -281,7 +281,7 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
 
   /** Renames a history. An empty name restores the default, such as `History 2`. */
   rename(number: number, name: string): Promise<Read<unknown>> {
-    return this.#host.shelf('write', async (storage) => {
+    return this.#host.historyStore('write', async (storage) => {
       const rows = await fixNumbers(storage);
       const live = liveRow(this.#host, rows);
       const found = [live, ...rows].find((row) => row.number === number);
@@ -294,7 +294,7 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
   }
 
   remove(number: number): Promise<Read<unknown>> {
-    return this.#host.shelf('write', async (storage) => {
+    return this.#host.historyStore('write', async (storage) => {
       const rows = await fixNumbers(storage);
       const live = liveRow(this.#host, rows);
       if (live.number === number) return historyIsLive();
@@ -316,7 +316,9 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
     const conductor = this.#host.conductor();
     if (found.live) return { ok: true, recording: conductor.recording(), hash: conductor.hash() };
     if (found.kind === 'unreadable') return damaged(found.problem);
-    const read = await this.#host.shelf('read', (storage) => recordingOn(storage, found.key));
+    const read = await this.#host.historyStore('read', (storage) =>
+      recordingOn(storage, found.key),
+    );
     return read.ok
       ? { ok: true, recording: read.recording, hash: found.hash ?? null }
       : damaged(read.reason);

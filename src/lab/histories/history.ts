@@ -19,7 +19,7 @@ export type History = NumberedHistory & { readonly live: boolean };
 
 /** Gives access to a running cluster and its stored histories. */
 export interface HistoryContext {
-  readonly shelf: WithStorage;
+  readonly historyStore: WithStorage;
   conductor(): Conductor;
   /**
    * Returns the generation of the running history, and the one that the next history will get. A generation is a number
@@ -32,7 +32,7 @@ export interface HistoryContext {
 
 /** Returns all histories, including the live one, sorted by number. */
 export async function listHistories(context: HistoryContext): Promise<History[]> {
-  const rows = await context.shelf('read', numberedRows);
+  const rows = await context.historyStore('read', numberedRows);
   const live = liveRow(context, rows);
   const others = rows.filter(({ key }) => key !== live.key);
   return [...others, live]

@@ -36,7 +36,7 @@ export function historiesInMemory(
         return stored;
       });
   const histories = new Histories({
-    shelf: memoryStorage(),
+    historyStore: memoryStorage(),
     conductor: () => lab.conductor,
     generations: () => ({ live, next: live + 1 }),
     date: () => 0,

@@ -6,7 +6,7 @@ import { capital, counted, duration } from '../../projections/state/format.ts';
 import { brokenName } from '../../projections/topics/rules/mutation-words.ts';
 import { firstFew } from '../../projections/topics/clients/request-words.ts';
 import { stepInCommands, txnStepWords } from '../../projections/topics/clients/step-requests.ts';
-import type { WhatIfVoice, WhatIfWords } from '../../projections/topics/commands/words-table.ts';
+import type { WhatIfActor, WhatIfWords } from '../../projections/topics/commands/words-table.ts';
 import { actorName, AS_USER } from '../../projections/topics/wording/perspective.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
@@ -92,7 +92,7 @@ function whenWords(
 
 function actionWords(
   { command, asked, mark }: RecordedAction,
-  perspective: WhatIfVoice,
+  perspective: WhatIfActor,
 ): WhatIfWords {
   const { isYou } = perspective;
   const step = stepInCommands(asked, mark?.step);

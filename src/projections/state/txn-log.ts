@@ -10,7 +10,7 @@ import type { TxnEvent } from '../../tikv/txn/event.ts';
 import type { IssuedCommand } from './acts.ts';
 
 /** A null value means that the key is missing, or deleted. */
-export type Pair = readonly [key: Bytes, value: Bytes | null];
+export type KvPair = readonly [key: Bytes, value: Bytes | null];
 
 export type WaitEvent = Extract<
   TxnEvent,
@@ -51,7 +51,11 @@ export type LoggedEvent =
   | { readonly type: 'marked'; readonly op: number; readonly step: StepMark | null }
   /** An outside program has no operations, and may run many transactions at once. */
   | { readonly type: 'program'; readonly event: ClientEvent }
-  | { readonly type: 'program-read'; readonly startTs: number; readonly values: readonly Pair[] };
+  | {
+      readonly type: 'program-read';
+      readonly startTs: number;
+      readonly values: readonly KvPair[];
+    };
 
 export interface TxnLogEntry<Event = LoggedEvent> {
   /** The number of its journal record. */

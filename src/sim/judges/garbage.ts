@@ -8,10 +8,11 @@ import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import { READER_GOOD_FOR } from '../../tikv/pd/gc-state.ts';
 import { newClock, readClock, setClock, setRate, steadyClock } from '../clock.ts';
 import type { RecordId } from '../record-id.ts';
+import type { EventOfType } from '../record.ts';
 import type { RaftPast } from './raft-past.ts';
 import { nodeLabel, judgeOf, type Finding, type Judge } from './judge.ts';
 import type { RecordOf } from './record-of.ts';
-import { isData, type KeyPast, type EventOfType } from './txn-past.ts';
+import { isData, type KeyPast } from './txn-past.ts';
 import { txnWords } from './txns.ts';
 
 /** Reports are remembered because the network may deliver them late or twice. The oldest is evicted first. */

@@ -6,11 +6,10 @@ import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
-import type { JournalRecord } from '../record.ts';
+import type { EventOfType, JournalRecord } from '../record.ts';
 import type { RecordId } from '../record-id.ts';
 import type { Finding } from './judge.ts';
 import type { RaftPast } from './raft-past.ts';
-import type { EventOfType } from './txn-past.ts';
 import { txnWords } from './txns.ts';
 
 export const READER_EVENTS = [

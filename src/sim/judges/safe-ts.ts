@@ -12,10 +12,11 @@ import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import { boundOf, keyOfBound } from '../../tikv/raftstore/key-space.ts';
 import { regionHolds, regionsOverlap, type Bounds } from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
+import type { EventOfType } from '../record.ts';
 import { nodeLabel, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
 import type { ReplicaContents } from './losses.ts';
 import type { RaftPast } from './raft-past.ts';
-import { isData, type EventOfType } from './txn-past.ts';
+import { isData } from './txn-past.ts';
 import { isRewrite, txnWords } from './txns.ts';
 
 /** A replica's safe-ts, and the replica's contents when it was set. */

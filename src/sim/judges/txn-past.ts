@@ -7,10 +7,8 @@ import type { Bytes } from '../../base/bytes.ts';
 import { deleteKeyRange, setKey } from '../../base/key-ranges.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { TxnRequest } from '../../tikv/txn/request.ts';
-import type { JournalRecord, LoomEvent } from '../record.ts';
+import type { EventOfType, JournalRecord } from '../record.ts';
 import type { RecordId } from '../record-id.ts';
-
-export type EventOfType<T extends LoomEvent['type']> = Extract<LoomEvent, { readonly type: T }>;
 
 export interface LockPast {
   readonly startTs: Ts;

@@ -5,9 +5,10 @@ import type { Bytes } from '../../base/bytes.ts';
 import { printable } from '../../base/printable.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { RecordId } from '../record-id.ts';
+import type { EventOfType } from '../record.ts';
 import type { RaftPast } from './raft-past.ts';
 import { judgeOf, type Finding, type Judge } from './judge.ts';
-import type { KeyPast, EventOfType, TxnPast } from './txn-past.ts';
+import type { KeyPast, TxnPast } from './txn-past.ts';
 
 /** A record in the `write` column family as first applied, with what was known about its key and transaction. */
 export interface AppliedWriteRecord {

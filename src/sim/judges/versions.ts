@@ -5,6 +5,7 @@ import { printable } from '../../base/printable.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { RecordId } from '../record-id.ts';
+import type { EventOfType } from '../record.ts';
 import type { RaftPast } from './raft-past.ts';
 import { judgeOf, type Finding, type Judge } from './judge.ts';
 import {
@@ -13,7 +14,7 @@ import {
   wrongTimestamp,
   type ReadingClient,
 } from './read-timestamps.ts';
-import { isData, visibleAt, type LockPast, type EventOfType } from './txn-past.ts';
+import { isData, visibleAt, type LockPast } from './txn-past.ts';
 import { judgeOfWrites, txnWords } from './txns.ts';
 
 /** A computed commit_ts may collide with a rollback that is unprotected, or that the commit record preserves. */

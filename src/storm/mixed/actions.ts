@@ -25,7 +25,7 @@ import type { PlacementRule, RuleRole } from '../../tikv/pd/placement-rules.ts';
 import { SCHEDULER_NAMES, STORE_SCHEDULERS } from '../../tikv/pd/schedulers.ts';
 import { EVICT_SLOW_STORE } from '../../tikv/pd/slow-store.ts';
 import { HELD_CALLS } from '../profiles/bank-storm.ts';
-import type { FaultKind, StormProfile } from '../profiles/profiles.ts';
+import type { StormFaultKind, StormProfile } from '../profiles/profiles.ts';
 import { usualLink } from '../run/storm-run.ts';
 import { admin, faultOfKind, type Nemesis } from '../profiles/nemesis.ts';
 import type { MixAction, MixFeatureName } from './mix.ts';
@@ -254,8 +254,11 @@ const nemesisOf = ({ rng, keys }: FaultContext, profile: StormProfile): Nemesis 
   destroyed: 0,
 });
 
-const profileFault = (context: FaultContext, profile: StormProfile, kind: FaultKind): Command =>
-  faultOfKind(kind, nemesisOf(context, profile), context.world);
+const profileFault = (
+  context: FaultContext,
+  profile: StormProfile,
+  kind: StormFaultKind,
+): Command => faultOfKind(kind, nemesisOf(context, profile), context.world);
 
 const leaderIn = ({ world, region, store }: FaultContext): NodeId =>
   leaderOf(world, region)?.store ?? store;

@@ -10,7 +10,7 @@ import { leaderOf, openOperations, storesOf } from '../../projections/topics/clu
 import { linkKey, type World } from '../../projections/state/world.ts';
 import type { AdminRequest, RequestedChange } from '../../tikv/raftstore/admin-command.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
-import { profileConfigOf, isBank, type FaultKind, type StormProfile } from './profiles.ts';
+import { profileConfigOf, isBank, type StormFaultKind, type StormProfile } from './profiles.ts';
 import type { StormViolation, Storm } from '../run/storm-run.ts';
 import { straggle } from './straggler.ts';
 
@@ -110,7 +110,7 @@ function readPath({ rng, profile }: Nemesis, world: World): { readonly read?: Re
 
 export function fault(nemesis: Nemesis, world: World): Command {
   const { rng, profile } = nemesis;
-  const weights = Object.entries(profileConfigOf(profile).kinds) as [FaultKind, number][];
+  const weights = Object.entries(profileConfigOf(profile).kinds) as [StormFaultKind, number][];
   let left = below(
     rng,
     weights.reduce((sum, [, weight]) => sum + weight, 0),
@@ -119,7 +119,7 @@ export function fault(nemesis: Nemesis, world: World): Command {
   return faultOfKind(kind, nemesis, world);
 }
 
-export function faultOfKind(kind: FaultKind, nemesis: Nemesis, world: World): Command {
+export function faultOfKind(kind: StormFaultKind, nemesis: Nemesis, world: World): Command {
   const { rng, profile } = nemesis;
   const stores = Object.values(world.nodes).filter((node) => node.kind === 'store');
   const store = pick(rng, stores).id;

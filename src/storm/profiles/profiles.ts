@@ -5,7 +5,7 @@ import type { SettingChanges } from '../../tikv/config.ts';
 import type { BankClientOptions } from './bank-client.ts';
 import { QUIET_PD } from '../run/quiet-pd.ts';
 
-export type FaultKind =
+export type StormFaultKind =
   | 'power'
   | 'pause'
   | 'cut'
@@ -26,7 +26,7 @@ interface ProfileConfig {
   /** The percentage of actions that are faults. */
   readonly faults: number;
   /** How often each kind of fault is drawn. */
-  readonly kinds: Readonly<Partial<Record<FaultKind, number>>>;
+  readonly kinds: Readonly<Partial<Record<StormFaultKind, number>>>;
   readonly settings?: SettingChanges;
   /** The keys that the clients contend for, one per letter. */
   readonly keys?: string;

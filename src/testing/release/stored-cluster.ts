@@ -24,7 +24,7 @@ const ANY_TRAFFIC: TrafficRequest = { seed: null, last: null };
 
 /** Opens the stored cluster, or else a new one with one store. With `traffic`, it opens Traffic's cluster instead. */
 export async function openTab({ room } = testRunningCluster(), traffic?: TrafficRequest) {
-  await room.loadSoon();
+  await room.loadDeferred();
   const hold = () => Promise.resolve(() => undefined);
   const switcher = new ClusterSwitcher(room, {
     exclusive: true,

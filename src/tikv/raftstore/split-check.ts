@@ -24,10 +24,10 @@ export const splitLimits = (settings: Settings): SplitLimits => ({
   batch: settings['coprocessor.batch-split-limit'],
 });
 
-type Pair = readonly [cf: Cf, key: Bytes, value: Bytes];
+type KvPair = readonly [cf: Cf, key: Bytes, value: Bytes];
 
 /** Yields all of a Region's pairs in key order, across all column families. */
-function* pairsOf(kv: KvSnapshot, { startKey, endKey }: Region): Generator<Pair> {
+function* pairsOf(kv: KvSnapshot, { startKey, endKey }: Region): Generator<KvPair> {
   const walks = CFS.map((cf) => ({ cf, walk: kv.range(cf, startKey, endKey || null) }));
   const heads = walks.map(({ cf, walk }) => ({ cf, walk, next: walk.next() }));
   for (;;) {
@@ -46,8 +46,8 @@ function* pairsOf(kv: KvSnapshot, { startKey, endKey }: Region): Generator<Pair>
 
 /** Finds split keys for the size check or the key-count check. `weigh` returns how much a pair counts. */
 function keysBy(
-  pairs: Iterable<Pair>,
-  weigh: (pair: Pair) => number,
+  pairs: Iterable<KvPair>,
+  weigh: (pair: KvPair) => number,
   { split, max, batch }: { readonly split: number; readonly max: number; readonly batch: number },
 ): Bytes[] {
   const keys: Bytes[] = [];
@@ -79,13 +79,13 @@ export function checkSplit(
   const { batch } = limits;
   if (size >= limits.maxSize) {
     const bounds = { split: limits.splitSize, max: limits.maxSize, batch };
-    const weigh = ([, key, value]: Pair) => key.length + value.length;
+    const weigh = ([, key, value]: KvPair) => key.length + value.length;
     const keys = keysBy(pairsOf(kv, region), weigh, bounds);
     if (keys.length > 0) return { why: 'size', keys };
   }
   if (count < limits.maxKeys) return null;
   const bounds = { split: limits.splitKeys, max: limits.maxKeys, batch };
-  const weigh = ([cf, key]: Pair) => Number(countsAsKey(cf, key));
+  const weigh = ([cf, key]: KvPair) => Number(countsAsKey(cf, key));
   const keys = keysBy(pairsOf(kv, region), weigh, bounds);
   return keys.length > 0 ? { why: 'keys', keys } : null;
 }

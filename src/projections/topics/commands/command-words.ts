@@ -23,7 +23,7 @@ import {
   type CommandWords,
   type MarkFacts,
   type LineFacts,
-  type WhatIfVoice,
+  type WhatIfActor,
   type WhatIfWords,
   type WordsTable,
 } from './words-table.ts';
@@ -130,7 +130,7 @@ export const commandButton = (command: Command, world: World, isOneOfSeveral: bo
   commandWords(command).button?.(command, world, isOneOfSeveral) ??
   capital(commandMark(command, world).text);
 
-export const whatIfWords = (command: Command, perspective: WhatIfVoice): WhatIfWords | null =>
+export const whatIfWords = (command: Command, perspective: WhatIfActor): WhatIfWords | null =>
   commandWords(command).whatIf?.(command, { ...perspective, ...namesOf(command, LONE_PD) }) ?? null;
 
 /** The event list shows only a request's results, so the request itself is worded here. */

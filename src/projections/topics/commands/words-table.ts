@@ -71,7 +71,7 @@ export interface WhatIfWords {
 }
 
 /** A verb agrees with who gave the command: “you kill”, but “the lesson kills”. */
-export interface WhatIfVoice {
+export interface WhatIfActor {
   readonly isYou: boolean;
   readonly isRuleSecret: boolean;
 }
@@ -87,7 +87,7 @@ export interface CommandWords<C> {
   /** The label of the button that gives it in a lesson made from a run. Null takes the mark. */
   readonly button: ((command: C, world: World, isOneOfSeveral: boolean) => string) | null;
   /** With null, “What if” quotes its console line. */
-  readonly whatIf: ((command: C, names: WhatIfVoice & CommandNames) => WhatIfWords | null) | null;
+  readonly whatIf: ((command: C, names: WhatIfActor & CommandNames) => WhatIfWords | null) | null;
 }
 
 /** For a command whose line and mark serve everywhere. */

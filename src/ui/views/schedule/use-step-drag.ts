@@ -1,14 +1,14 @@
 // Moves a schedule's steps by dragging, or one position at a time. Both use the order in which the table shows the steps,
 // which differs from the text when a transaction waits.
 
-import { useEffect, useRef, useState, type PointerEvent as PressEvent } from 'react';
+import { minIndex } from 'd3';
+import { useRef, useState, type PointerEvent as PressEvent } from 'react';
 import { moveStep, nextOtherStep, stepIds } from '../../../schedules/notation/edit-schedule.ts';
 import type { Schedule } from '../../../schedules/notation/schedule.ts';
 import type { ScheduleTable } from '../../../schedules/pictures/schedule-table.ts';
 import { showSchedule } from '../../actions/schedule-address.ts';
+import { CLICK_THRESHOLD, useDrag } from '../../components/use-drag.ts';
 
-/** A movement shorter than this counts as a click, not a drag. */
-const DRAG_FROM = 5;
 /** Within this distance of the table's top or bottom edge, each pointer move scrolls it by `SCROLL_BY`. */
 const EDGE = 44;
 const SCROLL_BY = 12;
@@ -37,45 +37,62 @@ export interface StepDrag {
   ) => void;
 }
 
+interface PressedStep {
+  readonly shown: Schedule;
+  readonly id: string;
+  readonly onClick: () => void;
+}
+
+interface DragState extends PressedStep {
+  readonly gesture: AbortController;
+  readonly scroller: Element;
+  readonly positionAt: (clientY: number) => number;
+  position: number;
+}
+
+/** The rows move under the pointer as the run changes, so the drop positions are captured when the drag starts. */
+function dropPositions(sheet: Element): DragState['positionAt'] {
+  const offsetOf = (y: number): number => y - sheet.getBoundingClientRect().top;
+  const middles = [...sheet.querySelectorAll('[data-step]')].map((row) => {
+    const { top, height } = row.getBoundingClientRect();
+    return offsetOf(top + height / 2);
+  });
+  return (clientY) => minIndex(middles, (middle) => Math.abs(middle - offsetOf(clientY)));
+}
+
 export function useStepDrag(): StepDrag {
   const [dragged, setDragged] = useState<string | null>(null);
-  const listening = useRef<AbortController>(null);
-  useEffect(() => () => listening.current?.abort(), []);
-  const press: StepDrag['press'] = ({ currentTarget, clientY, pointerId }, shown, id, onClick) => {
-    const scroller = currentTarget.closest('.steps-view');
-    const sheet = currentTarget.closest('.steps-sheet');
-    if (scroller === null || sheet === null) return;
-    const offsetOf = (y: number): number => y - sheet.getBoundingClientRect().top;
-    // The rows move under the pointer as the run changes, so the drop positions are captured when the drag starts.
-    const middles = [...sheet.querySelectorAll('[data-step]')].map((row) => {
-      const { top, height } = row.getBoundingClientRect();
-      return offsetOf(top + height / 2);
-    });
-    const from = stepIds(shown).indexOf(id);
-    let to: number | null = null;
-    listening.current?.abort();
-    const gesture = (listening.current = new AbortController());
-    const follow = (event: PointerEvent): void => {
-      if (event.pointerId !== pointerId) return;
-      if (to === null && Math.abs(event.clientY - clientY) < DRAG_FROM) return;
+  const pressed = useRef<PressedStep>(null);
+  const onPointerDown = useDrag<HTMLElement, DragState>({
+    threshold: CLICK_THRESHOLD,
+    axis: 'y',
+    captures: false,
+    onStart: ({ currentTarget }, gesture) => {
+      const scroller = currentTarget.closest('.steps-view');
+      const sheet = currentTarget.closest('.steps-sheet');
+      if (scroller === null || sheet === null || pressed.current === null) return null;
+      const position = stepIds(pressed.current.shown).indexOf(pressed.current.id);
+      return { ...pressed.current, gesture, scroller, positionAt: dropPositions(sheet), position };
+    },
+    onMove: ({ clientY }, drag) => {
+      const { shown, id, scroller, gesture } = drag;
       setDragged(id);
       const { top, bottom } = scroller.getBoundingClientRect();
-      if (event.clientY < top + EDGE) scroller.scrollTop -= SCROLL_BY;
-      if (event.clientY > bottom - EDGE) scroller.scrollTop += SCROLL_BY;
-      const distances = middles.map((middle) => Math.abs(middle - offsetOf(event.clientY)));
-      const nearest = distances.indexOf(Math.min(...distances));
-      if (nearest !== (to ?? from)) showSchedule(moveStep(shown, from, nearest), gesture);
-      to = nearest;
-    };
-    const release = ({ type }: PointerEvent): void => {
-      gesture.abort();
-      setDragged(null);
-      if (to === null && type === 'pointerup') onClick();
-    };
-    const { signal } = gesture;
-    addEventListener('pointermove', follow, { signal });
-    addEventListener('pointerup', release, { signal });
-    addEventListener('pointercancel', release, { signal });
+      if (clientY < top + EDGE) scroller.scrollTop -= SCROLL_BY;
+      if (clientY > bottom - EDGE) scroller.scrollTop += SCROLL_BY;
+      const position = drag.positionAt(clientY);
+      if (position === drag.position) return;
+      drag.position = position;
+      showSchedule(moveStep(shown, stepIds(shown).indexOf(id), position), gesture);
+    },
+    onRelease: ({ hasMoved }, { onClick }) => {
+      if (!hasMoved) onClick();
+    },
+    onEnd: () => setDragged(null),
+  });
+  const press: StepDrag['press'] = (event, shown, id, onClick) => {
+    pressed.current = { shown, id, onClick };
+    onPointerDown(event);
   };
   return { dragged, press };
 }

@@ -6,7 +6,7 @@ import type { World } from '../../../state/world.ts';
 import { keysEnded, lockedKeys, txnOf } from '../../../topics/transactions/transaction.ts';
 import type { FigureOptions } from '../kit/figure.ts';
 import type { FigureRun } from '../kit/run.ts';
-import type { Pair } from '../../../state/txn-log.ts';
+import type { KvPair } from '../../../state/txn-log.ts';
 import type { Anomaly } from '../../../topics/attempts/anomalies.ts';
 import { unitsOf } from '../../../topics/attempts/units.ts';
 import { verdictOf } from '../../../topics/attempts/verdict.ts';
@@ -32,7 +32,11 @@ export type RoundOutcome =
   | { readonly kind: 'waiting'; readonly actor: string; readonly key: Bytes }
   | ({ readonly kind: 'died' | 'unknown'; readonly outcome: RaceTxnStatus } & RaceSubject)
   | { readonly kind: 'wasted' | 'waited'; readonly actor: string; readonly time: Micros }
-  | { readonly kind: 'read'; readonly actors: readonly string[]; readonly values: readonly Pair[] }
+  | {
+      readonly kind: 'read';
+      readonly actors: readonly string[];
+      readonly values: readonly KvPair[];
+    }
   | { readonly kind: 'anomaly'; readonly anomaly: Anomaly }
   | { readonly kind: 'holding'; readonly keys: readonly Bytes[] }
   | { readonly kind: 'committed'; readonly actors: readonly string[] };
@@ -173,7 +177,7 @@ export const waitsWithoutLock = (actor: string, { attempts }: AttemptRound): boo
     )
     .every(({ does, keys }) => (does === 'request' || does === 'wait') && keys.length === 1);
 
-const readBy = ({ stages }: RaceAttempt): Pair[] => [
+const readBy = ({ stages }: RaceAttempt): KvPair[] => [
   ...new Map(stages.filter(({ does }) => does === 'read').flatMap(({ values }) => values)),
 ];
 
@@ -197,7 +201,9 @@ function resultOf({ attempts, keys }: AttemptRound): RoundOutcome {
 }
 
 /** Returns the values at the end of the round, or none while a key is locked, since a lock may hide a newer value. */
-export function finalValues({ keys }: AttemptRound): Pair[] {
+export function finalValues({ keys }: AttemptRound): KvPair[] {
   if (keys.some(({ locks }) => locks.some(({ to }) => to === null))) return [];
-  return keys.flatMap(({ key, values }) => values.slice(-1).map(({ value }): Pair => [key, value]));
+  return keys.flatMap(({ key, values }) =>
+    values.slice(-1).map(({ value }): KvPair => [key, value]),
+  );
 }
