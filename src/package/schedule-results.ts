@@ -2,7 +2,7 @@
 
 import { must } from '../base/assert.ts';
 import { textOf } from '../base/bytes.ts';
-import type { KvPair } from '../projections/state/txn-log.ts';
+import type { ReadPair } from '../projections/state/txn-log.ts';
 import type { ScheduleThreads } from '../schedules/jobs.ts';
 import { testConflicts } from '../schedules/notation/conflicts.ts';
 import { inOrder, listOrders } from '../schedules/notation/orders.ts';
@@ -24,7 +24,7 @@ import type {
 } from './schedule-types.ts';
 
 /** `fromEntries` makes `__proto__` an ordinary key, which an assignment would not. */
-const valuesOf = (pairs: readonly KvPair[]): ScheduleResults['end'] =>
+const valuesOf = (pairs: readonly ReadPair[]): ScheduleResults['end'] =>
   Object.fromEntries(pairs.map(([key, value]) => [textOf(key), value && textOf(value)]));
 
 const played = ({ schedule, mode }: RunPlan, runs: readonly Pick<OrderResult, 'broken'>[]) => ({

@@ -1,7 +1,7 @@
 // The built-in example transaction schedules. Each tells a short story and names its anomaly only afterward.
 
 import { t } from '../language/translate.ts';
-import type { KvPair } from '../projections/state/txn-log.ts';
+import type { ReadPair } from '../projections/state/txn-log.ts';
 import type { Mode } from '../sim/mark.ts';
 
 export interface ScheduleExample {
@@ -14,7 +14,7 @@ export interface ScheduleExample {
   /** Describes what T1 and T2 do. */
   readonly roles: () => readonly string[];
   /** Interprets a run's reads in terms of the story. */
-  readonly finding?: (read: readonly KvPair[]) => string | null;
+  readonly finding?: (read: readonly ReadPair[]) => string | null;
   readonly afterword: () => string;
   /** Extra search terms for the example. */
   readonly keywords: () => string;

@@ -144,8 +144,8 @@ test('without storage, starting over keeps the old run as a history', async () =
   const before = commands();
   await desk.startOver();
   expect(commands()).toEqual([]);
-  expect(await desk.listHistories()).toHaveLength(2);
-  expect(await desk.histories?.open(1)).toMatchObject({ ok: true });
+  expect(await desk.histories.list()).toHaveLength(2);
+  expect(await desk.histories.loaded?.open(1)).toMatchObject({ ok: true });
   expect(commands()).toEqual(before);
   await room.end();
 });

@@ -2,7 +2,7 @@
 // thread, one call at a time. (determinism.md#reloads, #one-owner)
 
 import { must } from '../../base/assert.ts';
-import { type History, nothingToUndo } from '../../lab/histories/history.ts';
+import { nothingToUndo } from '../../lab/histories/history.ts';
 import type { Divergence } from '../../lab/recording/divergence.ts';
 import type { LinkedMoment } from '../../lab/recording/moment-link.ts';
 import type { ImportAnswer } from '../../lab/client/page-api.ts';
@@ -28,7 +28,6 @@ import {
 import { DatabaseWatch, type Interruption } from '../storage/database-watch.ts';
 import { isAllStored } from '../protocol/storage-advice.ts';
 import { retryStorage } from './retry-storage.ts';
-import type { ClusterHistories } from './cluster-histories.ts';
 import {
   describeDeleted,
   discardCluster,
@@ -80,11 +79,12 @@ interface ClusterResources {
 export class ClusterSwitcher {
   /** Queues work that no call has asked for, so that it does not overlap with a call. */
   schedule: (work: () => Promise<void>) => void = () => undefined;
+  readonly histories: HistoriesLoader;
   readonly #cluster: RunningCluster;
   readonly #locks: ClusterLocks;
   /** The list of stored clusters, or null if the page runs in memory only. */
   #list: ClusterList | null = null;
-  #historyStore = storedHistories;
+  #storeOf = storedHistories;
   /** The cluster that the page has selected, even if it could not be opened. */
   #entry: ClusterEntry | null = null;
   /** The id of the last cluster that was shown outside the Traffic screen. Leaving Traffic returns to it. */
@@ -92,7 +92,6 @@ export class ClusterSwitcher {
   /** If there is no storage, this keeps the recording of each cluster that the page has switched away from. */
   readonly #parked = new Map<string, readonly [ClusterEntry, Recording]>();
   #held: ClusterResources | null = null;
-  readonly #histories: HistoriesLoader;
   /** Reopens the cluster that the last call to `#instead` replaced. */
   #back = (): Promise<void> => this.#openRecent();
   /** The plan for the cluster to create if none exists yet. */
@@ -108,9 +107,9 @@ export class ClusterSwitcher {
   constructor(cluster: RunningCluster, locks: Locks, locksAfterLoss: Locks = locks) {
     this.#cluster = cluster;
     this.#locks = new ClusterLocks(locks, locksAfterLoss);
-    this.#histories = new HistoriesLoader(cluster, {
+    this.histories = new HistoriesLoader(cluster, {
       entry: () => this.#entry,
-      historyStore: (id) => this.#historyStore(id),
+      historyStore: (id) => this.#storeOf(id),
       session: () => this.#held?.session ?? null,
       keep: (entry) => this.#keep(entry),
     });
@@ -211,7 +210,7 @@ export class ClusterSwitcher {
     while (this.#interruptions.has('lost')) await this.#storeAgain();
     const where = this.#interruptions.get('upgrade');
     if (where === undefined) return;
-    await this.histories?.settled().catch(() => undefined);
+    await this.histories.loaded?.settled().catch(() => undefined);
     await this.#leave();
     this.#inMemory(newerWords());
     this.#entry = null;
@@ -225,7 +224,7 @@ export class ClusterSwitcher {
     running?.live.interrupt('lost');
     this.#locks.renew();
     // Wait for any new history to write its disks. A failure is harmless, because they are written again below.
-    await this.histories?.settled().catch(() => undefined);
+    await this.histories.loaded?.settled().catch(() => undefined);
     try {
       if (running === null) await retryStorage(() => this.#connectList(null));
       else {
@@ -367,7 +366,7 @@ export class ClusterSwitcher {
           flip: () => this.#flip(home, next),
         };
         const move = {
-          historyStore: this.#historyStore(entry.id),
+          historyStore: this.#storeOf(entry.id),
           from: home,
           generation: next.generation,
         };
@@ -425,10 +424,10 @@ export class ClusterSwitcher {
     this.#release();
     this.#watch.clear();
     this.#interruptions.clear();
-    this.#histories.reset();
+    this.histories.reset();
     this.#list?.close();
     this.#list = null;
-    this.#historyStore = memoryHistoryStores();
+    this.#storeOf = memoryHistoryStores();
     this.#cluster.set({ storage: { kind: 'memory', reason }, host: 'one', deleted: null });
   }
 
@@ -452,7 +451,7 @@ export class ClusterSwitcher {
       isHeld?.(id) === true && !(this.#held !== null && this.#entry?.id === id);
     return listClusters(await this.#entries(), {
       isStored: this.#list !== null,
-      historyStore: this.#historyStore,
+      historyStore: this.#storeOf,
       open: (id) => (this.#isHere(id) ? 'here' : isElsewhere(id) ? 'elsewhere' : 'no'),
     });
   }
@@ -660,7 +659,7 @@ export class ClusterSwitcher {
     const next = { ...nextGeneration(entry), aside: entry.generation };
     // Undo normally reopens the old run from its databases. Without storage there are none, so add the old run
     // to the saved histories instead.
-    await this.#storeHistory(this.#list === null);
+    await this.histories.saveCurrent(this.#list === null);
     if (this.#list === null) {
       await this.#leave();
       await this.#beginNew(nextGeneration(entry), filled);
@@ -668,7 +667,7 @@ export class ClusterSwitcher {
     }
     const begin = () =>
       this.#hold(entry, async (home) => {
-        await cancelMove(this.#historyStore(entry.id), next.generation);
+        await cancelMove(this.#storeOf(entry.id), next.generation);
         await retireGenerations(home.session, entry);
         const empty = { ...home, entry: next };
         const plan = freshPlan(entry, this.#cluster.edition);
@@ -687,7 +686,7 @@ export class ClusterSwitcher {
     const { phase } = this.#cluster.state;
     if (isLockedOut(phase)) return lockRefusal(entry, phase.name === 'elsewhere');
     const back = { ...entry, generation: entry.aside, aside: entry.generation };
-    await this.#storeHistory();
+    await this.histories.saveCurrent();
     return this.#openInstead(back, () => this.#keep(back));
   }
 
@@ -702,7 +701,7 @@ export class ClusterSwitcher {
     const start = async (home: StoredCluster | null): Promise<void> => {
       const place = {
         cluster: this.#cluster,
-        historyStore: this.#historyStore(entry.id),
+        historyStore: this.#storeOf(entry.id),
         id: entry.id,
         home,
       };
@@ -729,28 +728,12 @@ export class ClusterSwitcher {
   }
 
   history(id: string, key: string): ReturnType<Clusters['history']> {
-    return historyText(this.#historyStore(id), key);
+    return historyText(this.#storeOf(id), key);
   }
 
   async removeHistory(id: string, key: string): Promise<Done> {
     const entry = this.#entry?.id === id ? this.#entry : await this.#list?.get(id);
-    return entry ? removeSavedHistory(this.#historyStore(id), key, entry) : DONE;
-  }
-
-  get histories(): ClusterHistories | null {
-    return this.#histories.loaded;
-  }
-
-  listHistories(): Promise<History[]> {
-    return this.#histories.list();
-  }
-
-  /**
-   * Updates the current run's entry in the saved histories. With `always`, a missing entry is created. A failure is
-   * ignored, because `retireGenerations` later saves the run too.
-   */
-  async #storeHistory(always = false): Promise<void> {
-    await this.histories?.store(always).catch(() => undefined);
+    return entry ? removeSavedHistory(this.#storeOf(id), key, entry) : DONE;
   }
 
   dump(): Promise<string> {

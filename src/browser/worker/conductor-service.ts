@@ -140,7 +140,7 @@ class ConductorService {
       // The lab calls this during its own turn, which a change of history may be waiting for, so it must not be queued.
       copyOfLab: async () =>
         (this.#cluster.running &&
-          (await this.#switcher.histories?.draftOfNow(this.#cluster.edition))?.lab) ??
+          (await this.#switcher.histories.loaded?.draftOfNow(this.#cluster.edition))?.lab) ??
         null,
     };
     this.#cluster.onInterrupted = (interruption) => {
@@ -245,7 +245,7 @@ class ConductorService {
       removeHistory: (id, key) => this.#inTurn(() => switcher.removeHistory(id, key)),
       dump: () => this.#inTurn(() => switcher.dump()),
       ...historyCalls(noCluster, (work, otherwise) => this.#onHistories(work, otherwise)),
-      fence: () => switcher.histories?.fence(),
+      fence: () => switcher.histories.loaded?.fence(),
       inside: (asked, cut) =>
         cluster.running && must(this.#later, 'the inspector').inside(cluster.running, asked, cut),
       nodes: () => this.#nodes(),
@@ -378,7 +378,7 @@ class ConductorService {
 
   async #showHistories(): Promise<void> {
     this.#follower?.leaveIfReplaced();
-    const histories = await this.#switcher.listHistories().catch(() => []);
+    const histories = await this.#switcher.histories.list().catch(() => []);
     if (!equalPlain(histories, this.#cluster.state.histories)) this.#cluster.set({ histories });
   }
 
@@ -399,7 +399,7 @@ class ConductorService {
     // A failure is shown as the page's phase.
     this.#inTurn(async () => {
       await this.#showHistories();
-      await this.#switcher.histories?.settled();
+      await this.#switcher.histories.loaded?.settled();
     }).catch(() => undefined);
     return turn;
   }

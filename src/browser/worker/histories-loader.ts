@@ -54,6 +54,14 @@ export class HistoriesLoader {
     });
   }
 
+  /**
+   * Updates the current run's entry in the saved histories. With `always`, a missing entry is created. A failure is
+   * ignored, because `retireGenerations` later saves the run too.
+   */
+  async saveCurrent(always = false): Promise<void> {
+    await this.loaded?.store(always).catch(() => undefined);
+  }
+
   /** Call this when the histories move to another storage. */
   reset(): void {
     this.#cached = null;

@@ -35,7 +35,7 @@ async function openDump(): Promise<Tab> {
   return openTab();
 }
 
-const historiesOf = ({ desk }: Tab) => must(desk.histories, 'histories');
+const historiesOf = ({ desk }: Tab) => must(desk.histories.loaded, 'histories');
 const numbers = async (tab: Tab): Promise<string[]> =>
   (await historiesOf(tab).list()).map(({ number, live }) => `${number}${live ? '*' : ''}`);
 const cutAt = (tab: Tab, ago: number) => ({ at: tab.lab().conductor.now - ago, records: null });

@@ -31,7 +31,7 @@ const TYPES_SHOWN = 8;
 const COMMON_FROM = 6;
 
 export function eventParts(): ManualParts {
-  const events = variantsOf(findDeclaration('src/sim/event.ts', 'JournalEventOf'));
+  const events = variantsOf(findDeclaration('src/sim/event.ts', 'EventOf'));
   const common = commonLines(events.flatMap(({ fields }) => fields));
   const chapters = new Map<string, string[]>();
   for (const event of events) {

@@ -22,7 +22,7 @@ export function shapesSource(): string {
     ),
   );
   const events = new Map<string, UnionVariant[]>();
-  for (const event of variantsOf(findDeclaration('src/sim/event.ts', 'JournalEventOf')))
+  for (const event of variantsOf(findDeclaration('src/sim/event.ts', 'EventOf')))
     events.set(tagOf(event), [...(events.get(tagOf(event)) ?? []), event]);
   const table = (name: string, rows: readonly (readonly [string, Shape])[]) => [
     '',

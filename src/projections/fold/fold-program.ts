@@ -21,7 +21,7 @@ import {
 import { own, type Writable } from '../state/copy-on-write.ts';
 import type { TrackedTxn } from '../state/mvcc.ts';
 import type { ProgramRpc, ProgramState } from '../state/program.ts';
-import type { KvPair } from '../state/txn-log.ts';
+import type { ReadPair } from '../state/txn-log.ts';
 import type { World } from '../state/world.ts';
 import { txnOf } from '../topics/transactions/transaction.ts';
 import { foldTransactions } from './fold-transactions.ts';
@@ -70,13 +70,13 @@ function report(world: World, at: Micros, node: NodeId, event: ClientEvent): voi
 function logRead(world: World, node: NodeId, exchange: ProgramRpc): void {
   const startTs = requestStartTs(exchange.message);
   const answer = txnAnswerIn(exchange);
-  let values: KvPair[] = [];
+  let values: ReadPair[] = [];
   if (answer?.type === 'get')
     values = requestKeys(exchange.message).map((key) => [key, answer.value]);
   else if (answer?.type === 'batch-get' || answer?.type === 'scan')
     values = answer.pairs
       .slice(0, BUFFER_KEPT)
-      .flatMap(({ key, value, error }): KvPair[] => (error === null ? [[key, value]] : []));
+      .flatMap(({ key, value, error }): ReadPair[] => (error === null ? [[key, value]] : []));
   if (startTs !== null && values.length > 0)
     log(world, node, { type: 'program-read', startTs, values });
 }

@@ -10,7 +10,7 @@ import type { TxnEvent } from '../../tikv/txn/event.ts';
 import type { IssuedCommand } from './acts.ts';
 
 /** A null value means that the key is missing, or deleted. */
-export type KvPair = readonly [key: Bytes, value: Bytes | null];
+export type ReadPair = readonly [key: Bytes, value: Bytes | null];
 
 export type WaitEvent = Extract<
   TxnEvent,
@@ -54,7 +54,7 @@ export type LoggedEvent =
   | {
       readonly type: 'program-read';
       readonly startTs: number;
-      readonly values: readonly KvPair[];
+      readonly values: readonly ReadPair[];
     };
 
 export interface TxnLogEntry<Event = LoggedEvent> {

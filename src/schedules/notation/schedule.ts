@@ -2,7 +2,7 @@
 // (transactions.md#notation)
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { KvPair } from '../../projections/state/txn-log.ts';
+import type { ReadPair } from '../../projections/state/txn-log.ts';
 import { CLIENTS_MAX } from '../../sim/cluster-config.ts';
 
 /** Each transaction has a client of its own. */
@@ -58,7 +58,7 @@ export const keysOf = ({ start, steps }: Schedule): Bytes[] =>
   ].toSorted();
 
 /** A key without a value starts at 0, unless a step inserts it. */
-export function startValues(schedule: Schedule): KvPair[] {
+export function startValues(schedule: Schedule): ReadPair[] {
   const given = new Map(schedule.start);
   const isInserted = (key: Bytes): boolean =>
     schedule.steps.some((step) => step.does === 'insert' && step.key === key);

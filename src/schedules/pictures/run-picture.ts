@@ -4,7 +4,7 @@ import { t } from '../../language/translate.ts';
 import type { Wording } from '../../projections/explanations/narrator/narration.ts';
 import type { StepsTableOptions } from '../../projections/pictures/steps/steps-table.ts';
 import { rowText } from '../../projections/pictures/steps/steps-text.ts';
-import type { KvPair } from '../../projections/state/txn-log.ts';
+import type { ReadPair } from '../../projections/state/txn-log.ts';
 import { txnHistoryOf } from '../../projections/topics/attempts/attempts.ts';
 import { playCrash, READER, type ScheduleCrash } from '../runs/crashes.ts';
 import {
@@ -26,7 +26,7 @@ export interface RunPicture {
   /** Null in the middle of a run and for a crash. */
   readonly outcome: OrderOutcome | null;
   /** The values that each step read, by step index. Present only for a complete run without a crash. */
-  readonly values?: readonly (readonly KvPair[] | undefined)[];
+  readonly values?: readonly (readonly ReadPair[] | undefined)[];
   /** The ids of the safety checks that have failed. */
   readonly broken: readonly string[];
 }

@@ -5,7 +5,7 @@ import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { settleInTurn } from '../../lab/core/settle.ts';
 import { lockExpiry } from '../../projections/pictures/steps/key-stacks.ts';
-import type { KvPair } from '../../projections/state/txn-log.ts';
+import type { ReadPair } from '../../projections/state/txn-log.ts';
 import { cancelsOut } from '../../projections/topics/attempts/accesses.ts';
 import type { TxnAttempt } from '../../projections/topics/attempts/attempt.ts';
 import { txnHistoryOf } from '../../projections/topics/attempts/attempts.ts';
@@ -55,7 +55,7 @@ export interface CrashResult {
   readonly answer: 'committed' | 'failed' | 'unknown';
   readonly killed: NodeId;
   /** The value that the reader got for each key. */
-  readonly read: readonly KvPair[];
+  readonly read: readonly ReadPair[];
   /** The reader passed the transaction's locks on these keys without removing them. */
   readonly stillLocked: readonly Bytes[];
   readonly broken: readonly string[];
@@ -202,9 +202,9 @@ function answerOf({ lab, results }: SchedulePlayer, ending: number): CrashResult
  * Reads every key. If the other clients have transactions, the crashed transaction's client reads, since it is now idle
  * and has no leftover state.
  */
-async function readEveryKey(player: SchedulePlayer, client: NodeId): Promise<KvPair[]> {
+async function readEveryKey(player: SchedulePlayer, client: NodeId): Promise<ReadPair[]> {
   const reader = { client, name: READER, mode: 'optimistic' } as const;
-  const read: KvPair[] = [];
+  const read: ReadPair[] = [];
   // The primary is usually the first key, so going backward shows how another key's lock leads to it.
   for (const key of keysOf(player.plan.schedule).toReversed()) {
     const ops: number[] = [];

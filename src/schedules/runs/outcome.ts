@@ -1,7 +1,7 @@
 // Classifies the outcome of a schedule's run as right, waited, failed or wrong.
 
 import { must } from '../../base/assert.ts';
-import type { KvPair } from '../../projections/state/txn-log.ts';
+import type { ReadPair } from '../../projections/state/txn-log.ts';
 import { unitsOf } from '../../projections/topics/attempts/units.ts';
 import {
   valueAt,
@@ -43,7 +43,7 @@ export function judgeRun(player: SchedulePlayer): EndedRun {
   return { player, verdict, outcome: OUTCOMES.findLast((each) => applies[each]) ?? 'right' };
 }
 
-export const endValues = ({ lab, plan }: SchedulePlayer): KvPair[] =>
+export const endValues = ({ lab, plan }: SchedulePlayer): ReadPair[] =>
   keysOf(plan.schedule).map((key) => [key, valueAt(lab.world, key, Infinity)]);
 
 /** The ids of the safety checks that have failed. With every rule switched on, there are none. */

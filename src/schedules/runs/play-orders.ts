@@ -1,7 +1,7 @@
 // Plays some of a schedule's orders in this thread. Only their outcomes are kept, because any of them can be played again.
 
 import { must } from '../../base/assert.ts';
-import type { KvPair } from '../../projections/state/txn-log.ts';
+import type { ReadPair } from '../../projections/state/txn-log.ts';
 import { txnHistoryOf } from '../../projections/topics/attempts/attempts.ts';
 import { indexesOf } from '../notation/orders.ts';
 import { txnsOf } from '../notation/schedule.ts';
@@ -22,8 +22,8 @@ export interface OrderResult {
 /** A run in which the transactions follow one another. */
 export interface SerialResult extends Pick<OrderResult, 'failed'> {
   /** The values read by each step, by step index. Null for the steps of failed transactions. */
-  readonly values: readonly (readonly KvPair[] | null)[];
-  readonly end: readonly KvPair[];
+  readonly values: readonly (readonly ReadPair[] | null)[];
+  readonly end: readonly ReadPair[];
 }
 
 interface Order {

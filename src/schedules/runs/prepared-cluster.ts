@@ -8,7 +8,7 @@ import { startInMemory } from '../../lab/in-memory/in-memory.ts';
 import type { ClusterLab } from '../../lab/lab.ts';
 import { settleInTurn } from '../../lab/core/settle.ts';
 import { SETUP_TXN } from '../../projections/state/samples.ts';
-import type { KvPair } from '../../projections/state/txn-log.ts';
+import type { ReadPair } from '../../projections/state/txn-log.ts';
 import { leaderOfKey, regionOfKey } from '../../projections/topics/transactions/key-lookup.ts';
 import { ALL_CLIENTS } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
@@ -71,7 +71,7 @@ export async function clusterFor(plan: RunPlan): Promise<JudgedCluster> {
 }
 
 async function prepare(
-  start: readonly KvPair[],
+  start: readonly ReadPair[],
   clients: number,
   { edition, without }: RunPlan,
 ): Promise<() => Promise<JudgedCluster>> {

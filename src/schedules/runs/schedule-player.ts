@@ -17,7 +17,7 @@ import {
   type StepOwner,
 } from '../../projections/explanations/actions/step-commands.ts';
 import { isBalance } from '../../projections/state/mvcc.ts';
-import type { KvPair } from '../../projections/state/txn-log.ts';
+import type { ReadPair } from '../../projections/state/txn-log.ts';
 import { valuesIn } from '../../projections/topics/attempts/steps.ts';
 import { operation } from '../../projections/topics/cluster/selectors.ts';
 import type { Command } from '../../sim/command.ts';
@@ -64,7 +64,7 @@ export interface StepOutcome {
   readonly isLate: boolean;
   hasWaited?: true;
   hasFailed?: true;
-  values?: readonly KvPair[];
+  values?: readonly ReadPair[];
 }
 
 interface Program extends StepOwner {
@@ -257,7 +257,7 @@ export class SchedulePlayer {
     }
   }
 
-  #remember({ read }: Program, step: ScheduleStep, values: readonly KvPair[]): void {
+  #remember({ read }: Program, step: ScheduleStep, values: readonly ReadPair[]): void {
     if (step.does === 'scan') {
       read.set(COUNT, `${values.filter(([, value]) => value !== null).length}`);
       for (const key of keysOf(this.plan.schedule)) if (isInRange(key, step)) read.set(key, null);

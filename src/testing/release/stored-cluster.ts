@@ -93,8 +93,10 @@ async function closeAndDump(room: RunningCluster): Promise<string> {
 export async function writeDatabases(): Promise<string> {
   const { room, desk: switcher, run } = await openTab(emptyBrowser());
   await run('put ann 1', 'wait 4s', 'put ann 2', 'wait 1s');
-  accepted(await must(switcher.histories, 'histories').backTo({ at: 3_500_000, records: null }));
-  await switcher.histories?.settled();
+  accepted(
+    await must(switcher.histories.loaded, 'histories').backTo({ at: 3_500_000, records: null }),
+  );
+  await switcher.histories.loaded?.settled();
   await run('put ann 3', 'begin', 'txn-put bob 4', 'commit', 'wait 2s');
   return closeAndDump(room);
 }
@@ -105,10 +107,10 @@ export async function openDatabases(dump: string): Promise<object> {
   const hash = lab().hash();
   const notices = room.state.notices.map(({ kind }) => kind);
   const otherHistories: string[] = [];
-  for (const { number, live } of (await switcher.histories?.list()) ?? []) {
+  for (const { number, live } of (await switcher.histories.loaded?.list()) ?? []) {
     if (live) continue;
-    accepted(await must(switcher.histories, 'histories').open(number));
-    await switcher.histories?.settled();
+    accepted(await must(switcher.histories.loaded, 'histories').open(number));
+    await switcher.histories.loaded?.settled();
     otherHistories.push(lab().hash());
   }
   await room.end();

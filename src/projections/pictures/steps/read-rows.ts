@@ -3,7 +3,7 @@
 import { isInRange, type Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import { shown, valueWord } from '../../state/format.ts';
-import type { KvPair } from '../../state/txn-log.ts';
+import type { ReadPair } from '../../state/txn-log.ts';
 import type { World } from '../../state/world.ts';
 import { readTsOf, seenBy } from '../../topics/attempts/accesses.ts';
 import type { TxnAttempt, TxnStep } from '../../topics/attempts/attempt.ts';
@@ -26,7 +26,10 @@ interface Source {
   readonly why?: string;
 }
 
-function sourceOf({ world, histories, attempt, step }: StepContext, [key, value]: KvPair): Source {
+function sourceOf(
+  { world, histories, attempt, step }: StepContext,
+  [key, value]: ReadPair,
+): Source {
   const readTs = readTsOf(attempt, step, key);
   if (readTs === null) return { note: t('its own write') };
   const endN = step.endN ?? Infinity;
@@ -70,7 +73,7 @@ function sourceOf({ world, histories, attempt, step }: StepContext, [key, value]
   return { link, why };
 }
 
-export function readAnswer(context: StepContext, values: readonly KvPair[]): Partial<StepsRow> {
+export function readAnswer(context: StepContext, values: readonly ReadPair[]): Partial<StepsRow> {
   const { range } = context.step;
   const keys = [...context.histories.keys()];
   const sources = seenBy(context.step, keys).map((pair) => sourceOf(context, pair));

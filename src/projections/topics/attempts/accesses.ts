@@ -1,7 +1,7 @@
 // Lists the reads and writes of a unit (a transaction as the user sees it) by key, for the search for a serial order.
 
 import { isInRange, type Bytes } from '../../../base/bytes.ts';
-import type { KvPair } from '../../state/txn-log.ts';
+import type { ReadPair } from '../../state/txn-log.ts';
 import type { World } from '../../state/world.ts';
 import type { TxnAttempt, TxnStep } from './attempt.ts';
 import { commitTsOf, type WorkUnit } from './units.ts';
@@ -20,7 +20,7 @@ export interface KeyAccess {
 export function seenBy(
   { values, range, endN, failure }: TxnStep,
   keys: readonly Bytes[],
-): KvPair[] {
+): ReadPair[] {
   if (values === null || endN === null || failure !== null) return [];
   if (range === undefined) return values.filter(([key]) => keys.includes(key));
   const found = new Map(values);

@@ -7,7 +7,7 @@ import type { ClientOutcome, TxnMode } from '../../../tikv/client/request.ts';
 import type { Range } from '../../../tikv/client/snapshot.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { WaitForEntry } from '../../../tikv/txn/error.ts';
-import type { LoggedEvent, KvPair } from '../../state/txn-log.ts';
+import type { LoggedEvent, ReadPair } from '../../state/txn-log.ts';
 import type { StageKind } from '../transactions/stages.ts';
 
 export type LoggedOf<Type extends LoggedEvent['type']> = Extract<LoggedEvent, { type: Type }>;
@@ -22,7 +22,7 @@ export interface AttemptStage {
   to: Micros | null;
   readonly keys: readonly Bytes[];
   /** The values that the stage read or commits. */
-  values: readonly KvPair[];
+  values: readonly ReadPair[];
   /** The transaction whose lock blocks this stage. */
   readonly lockTs: number | null;
   readonly commitTs?: number;
@@ -62,7 +62,7 @@ export interface TxnStep {
   /** The write has reached the client's buffer. */
   isBuffered: boolean;
   /** The values read, once the response has arrived. */
-  values: readonly KvPair[] | null;
+  values: readonly ReadPair[] | null;
   /** Set if the step reads at this timestamp instead of its transaction's start timestamp. */
   readTs?: number;
   /** The keys that the step asked to lock, and the timestamp at which it reads their values. */
@@ -94,7 +94,7 @@ export interface TxnAttempt {
   end: LoggedOf<'client/txn-ended'>['status'] | 'read' | 'died' | null;
   readonly stages: AttemptStage[];
   readonly steps: TxnStep[];
-  writes: readonly KvPair[];
+  writes: readonly ReadPair[];
   /** The keys for which the client has sent a commit or rollback. */
   finishing: readonly Bytes[];
 }

@@ -4,7 +4,7 @@ import type { Bytes } from '../../../base/bytes.ts';
 import type { ClientEvent } from '../../../tikv/client/event.ts';
 import type { MoveRequest } from '../../../tikv/client/request.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
-import type { Incident, TxnLogEntry, KvPair } from '../../state/txn-log.ts';
+import type { Incident, TxnLogEntry, ReadPair } from '../../state/txn-log.ts';
 import type { World } from '../../state/world.ts';
 import { newAttempt, type TxnAttempt, type LoggedOf } from './attempt.ts';
 import { creditRemover, eraseKeys, followKey, type KeyHistory } from './key-histories.ts';
@@ -252,7 +252,7 @@ function readForMove(
   { from, amount }: MoveRequest,
   { key, value }: LoggedOf<'client/txn-buffered'>,
 ): void {
-  const read: KvPair = [key, `${Number(value) + (key === from ? amount : -amount)}`];
+  const read: ReadPair = [key, `${Number(value) + (key === from ? amount : -amount)}`];
   const stage = openStage(attempt);
   if (stage !== undefined) Object.assign(stage, { values: [...stage.values, read], trouble: null });
   const [step] = attempt.steps;

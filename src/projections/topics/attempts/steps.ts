@@ -3,7 +3,7 @@
 import type { StepKind, StepMark } from '../../../sim/mark.ts';
 import type { ClientEvent } from '../../../tikv/client/event.ts';
 import type { ClientRequest, ClientResult } from '../../../tikv/client/request.ts';
-import type { TxnLogEntry, KvPair, WaitEvent } from '../../state/txn-log.ts';
+import type { TxnLogEntry, ReadPair, WaitEvent } from '../../state/txn-log.ts';
 import type { World } from '../../state/world.ts';
 import type { PlainConflict } from '../transactions/conflict-kind.ts';
 import { txnOf } from '../transactions/transaction.ts';
@@ -77,7 +77,7 @@ export function describeStep(
   step.expression = mark?.expression;
 }
 
-export function valuesIn(request: ClientRequest, result: ClientResult): readonly KvPair[] | null {
+export function valuesIn(request: ClientRequest, result: ClientResult): readonly ReadPair[] | null {
   if (result.type === 'get' && 'key' in request) return [[request.key, result.value]];
   if (result.type === 'scan') return result.pairs;
   if (result.type === 'lock') return result.values.length > 0 ? result.values : null;

@@ -63,7 +63,8 @@ export function HistoryBands({ result, until, at, shown, onSeek, onShow }: Props
   const drag = useDrag({
     onStart({ currentTarget, clientX, clientY }) {
       const { left, top } = currentTarget.getBoundingClientRect();
-      const [x, y] = [clientX - left, clientY - top];
+      const x = clientX - left;
+      const y = clientY - top;
       const side = SIDES.find((each) => y >= TOPS[each] && y <= TOPS[each] + BAND);
       // Pressing the other history's band switches to it without seeking, so that the user can compare the same moment.
       if (side !== undefined && side !== shown && x > layout.x(fork)) onShow(side);

@@ -6,7 +6,7 @@ import type { World } from '../../../state/world.ts';
 import { keysEnded, lockedKeys, txnOf } from '../../../topics/transactions/transaction.ts';
 import type { FigureOptions } from '../kit/figure.ts';
 import type { FigureRun } from '../kit/run.ts';
-import type { KvPair } from '../../../state/txn-log.ts';
+import type { ReadPair } from '../../../state/txn-log.ts';
 import type { Anomaly } from '../../../topics/attempts/anomalies.ts';
 import { unitsOf } from '../../../topics/attempts/units.ts';
 import { verdictOf } from '../../../topics/attempts/verdict.ts';
@@ -35,7 +35,7 @@ export type RoundOutcome =
   | {
       readonly kind: 'read';
       readonly actors: readonly string[];
-      readonly values: readonly KvPair[];
+      readonly values: readonly ReadPair[];
     }
   | { readonly kind: 'anomaly'; readonly anomaly: Anomaly }
   | { readonly kind: 'holding'; readonly keys: readonly Bytes[] }
@@ -177,7 +177,7 @@ export const waitsWithoutLock = (actor: string, { attempts }: AttemptRound): boo
     )
     .every(({ does, keys }) => (does === 'request' || does === 'wait') && keys.length === 1);
 
-const readBy = ({ stages }: RaceAttempt): KvPair[] => [
+const readBy = ({ stages }: RaceAttempt): ReadPair[] => [
   ...new Map(stages.filter(({ does }) => does === 'read').flatMap(({ values }) => values)),
 ];
 
@@ -201,9 +201,9 @@ function resultOf({ attempts, keys }: AttemptRound): RoundOutcome {
 }
 
 /** Returns the values at the end of the round, or none while a key is locked, since a lock may hide a newer value. */
-export function finalValues({ keys }: AttemptRound): KvPair[] {
+export function finalValues({ keys }: AttemptRound): ReadPair[] {
   if (keys.some(({ locks }) => locks.some(({ to }) => to === null))) return [];
   return keys.flatMap(({ key, values }) =>
-    values.slice(-1).map(({ value }): KvPair => [key, value]),
+    values.slice(-1).map(({ value }): ReadPair => [key, value]),
   );
 }

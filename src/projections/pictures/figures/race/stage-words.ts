@@ -4,7 +4,7 @@ import type { Bytes } from '../../../../base/bytes.ts';
 import { t } from '../../../../language/translate.ts';
 import { listed, series, shown } from '../../../state/format.ts';
 import { stageNames } from '../../../topics/transactions/stages.ts';
-import type { KvPair } from '../../../state/txn-log.ts';
+import type { ReadPair } from '../../../state/txn-log.ts';
 import type { AttemptStage } from '../../../topics/attempts/attempt.ts';
 import type { RaceAttempt, AttemptRound } from './rounds.ts';
 
@@ -12,7 +12,7 @@ export const raceValueWords = (value: Bytes | null): string =>
   value === null ? t('nothing') : shown(value);
 
 /** Formats key-value pairs, such as `ann = 70 and bob = 130`. */
-export const pairsWords = (pairs: readonly KvPair[]): string =>
+export const pairsWords = (pairs: readonly ReadPair[]): string =>
   listed(
     pairs.map(([key, value]) =>
       t('{key} = {value}', { key: shown(key), value: raceValueWords(value) }),
@@ -156,7 +156,7 @@ function waitWords(
   ];
 }
 
-export const bufferWords = (writes: readonly KvPair[]): [string, string] => [
+export const bufferWords = (writes: readonly ReadPair[]): [string, string] => [
   t('buffers {pairs}', { pairs: pairsWords(writes) }),
   t('buffers a write'),
 ];

@@ -38,7 +38,15 @@ export function FigureSvg({
         {children}
       </svg>
       {handles.map(({ held, spot, home, name }) => (
-        <Handle key={held.name} {...{ held, spot, home, name, narrow }} within={width} />
+        <Handle
+          key={held.name}
+          held={held}
+          spot={spot}
+          home={home}
+          name={name}
+          narrow={narrow}
+          within={width}
+        />
       ))}
     </div>
   );
