@@ -385,7 +385,7 @@ class ConductorService {
   /** Frames do not advance time meanwhile. The reply does not wait for a new history's disks, but the next call does. */
   #onHistories<T>(work: (histories: ClusterHistories) => Promise<T>, otherwise: T): Promise<T> {
     const turn = this.#queue(async () => {
-      const { histories } = this.#switcher;
+      const histories = this.#switcher.histories.loaded;
       this.#waiting += 1;
       try {
         return histories === null ? otherwise : await work(histories);
