@@ -144,11 +144,11 @@ function readable<Case extends WrongCase>(exercise: Exercise, rule: FlatRule, wr
 function suspects(
   exercise: Exercise,
   wrong: readonly WrongDecision[],
-  unsafeFinding: boolean,
+  unsafe: boolean,
 ): WrongDecision[] {
   const recent = wrong.slice(-2000);
   const fitting = recent.filter(
-    ({ facts }) => (mistakeAt(exercise, facts)?.unsafe === true) === unsafeFinding,
+    ({ facts }) => (mistakeAt(exercise, facts)?.unsafe === true) === unsafe,
   );
   return fitting.length > 0 ? fitting : recent;
 }

@@ -59,8 +59,8 @@ function printStaleness({ agoMs, isBound }: StalePath, at: number | null): strin
 }
 
 const read = v.exactOptional(path.schema);
-const printPath = (clientPrefix: ReadPath | undefined): string =>
-  clientPrefix === undefined ? '' : path.line(clientPrefix, null);
+const printPath = (by: ReadPath | undefined): string =>
+  by === undefined ? '' : path.line(by, null);
 
 const written = entry(
   { key: bytes, value: bytes },

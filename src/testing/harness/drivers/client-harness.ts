@@ -240,17 +240,17 @@ export class ClientHarness {
   }
 
   #meddle(call: ClientCall, id: number): void {
-    const intercept = this.meddle(call);
+    const meddling = this.meddle(call);
     const client = this.#client(call.client);
-    const arrive = () => this.#arrive(call, id, intercept === 'mute');
-    if (intercept === 'lose') return;
-    if (intercept === 'hold') this.#held.push(arrive);
-    else if (intercept === 'unreachable') this.#back(() => client.onSendFailed(id));
-    else if (intercept === null || intercept === 'mute') this.#at(this.now + LATENCY, arrive);
-    else if ('refuse' in intercept)
-      this.#at(this.now + LATENCY, () => this.#refuse(call, id, intercept.refuse));
+    const arrive = () => this.#arrive(call, id, meddling === 'mute');
+    if (meddling === 'lose') return;
+    if (meddling === 'hold') this.#held.push(arrive);
+    else if (meddling === 'unreachable') this.#back(() => client.onSendFailed(id));
+    else if (meddling === null || meddling === 'mute') this.#at(this.now + LATENCY, arrive);
+    else if ('refuse' in meddling)
+      this.#at(this.now + LATENCY, () => this.#refuse(call, id, meddling.refuse));
     else {
-      const result = { ok: true, response: intercept.answer } as const;
+      const result = { ok: true, response: meddling.answer } as const;
       const regionId = call.region.id;
       this.#back(() => client.onKvResponse({ type: 'txn-response', id, regionId, result }));
     }

@@ -127,9 +127,9 @@ function liveOf(thread: Thread): Live {
       return given;
     },
     run: async (line) => {
-      const submitAnswer = (await asUser(session.run(line))) as RunAnswer;
-      if (submitAnswer.ok && submitAnswer.kind === 'command') touch(thread);
-      return submitAnswer;
+      const answer = (await asUser(session.run(line))) as RunAnswer;
+      if (answer.ok && answer.kind === 'command') touch(thread);
+      return answer;
     },
     histories: {
       ...session.histories,
@@ -188,9 +188,9 @@ export async function replayScene(thread: Thread, scene: Scene, steps: number) {
   const done: StepDone[] = [];
   let failure = await run.begin();
   while (failure === null && run.done < steps) {
-    const submitAnswer = await run.next();
-    if (submitAnswer.ok) done.push(submitAnswer);
-    else failure = submitAnswer;
+    const answer = await run.next();
+    if (answer.ok) done.push(answer);
+    else failure = answer;
   }
   return { run, done, failure };
 }
@@ -299,15 +299,11 @@ function play(thread: Thread, actor: Actor): void {
     thread.source.lookBack.backToNow();
     thread.on.pace = 'shown';
     const { steps } = threadState(thread);
-    const submitAnswer = await runOf(thread).next();
+    const answer = await runOf(thread).next();
     // A key press just as the step ends was meant for this step, not the next one.
     update(thread, { hastens: wallClock.now() - began > LONG_MS });
     postpone(PAUSE_MS, () => update(thread, { hastens: false }));
-    await settleAt(
-      thread,
-      submitAnswer.ok ? [...steps, submitAnswer] : steps,
-      submitAnswer.ok ? null : submitAnswer,
-    );
+    await settleAt(thread, answer.ok ? [...steps, answer] : steps, answer.ok ? null : answer);
     // The step pauses time when it ends, but a user who acted in the meantime is still watching the effect.
     if (threadState(thread).touched) thread.on.session.play();
   });
